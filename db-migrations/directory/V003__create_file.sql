@@ -11,6 +11,7 @@ CREATE TABLE directory.space (
     quota          bigint           CHECK (quota >= 0),
     used           bigint           CHECK (used >= 0),
     stored         bigint,
+    parts          bigint,
     history_days   integer          NOT NULL DEFAULT 30 CHECK (history_days BETWEEN 1 AND 365),
     s3_history     boolean          NOT NULL DEFAULT false,
     peak           bigint,
@@ -31,7 +32,8 @@ COMMENT ON COLUMN directory.space.space IS 'Number of the space';
 COMMENT ON COLUMN directory.space.name IS 'First part of the path of each file in the space';
 COMMENT ON COLUMN directory.space.max_versions IS
     'Versions that a public space keeps of each file, the current one included; null: a private space';
-COMMENT ON COLUMN directory.space.stored IS 'Bytes of all contents and parts, with the history; null without a quota';
+COMMENT ON COLUMN directory.space.stored IS 'Bytes of all contents, with the history; null without a quota';
+COMMENT ON COLUMN directory.space.parts IS 'Bytes of unfinished multipart uploads; null without a quota';
 COMMENT ON COLUMN directory.space.history_days IS 'How long replaced versions and the trash are kept';
 COMMENT ON COLUMN directory.space.s3_history IS
     'Whether S3 overwrites and deletions leave history also in buckets that were created through S3';

@@ -3,7 +3,8 @@
 import { el } from './dom.js';
 import { bytes, plural } from './format.js';
 
-const PARTS = { Files: 'Files', Uploads: 'Unfinished uploads', Outside: 'Stored elsewhere' };
+const PARTS = { Files: 'Files', Outside: 'Stored elsewhere' };
+const BEYOND_QUOTA = { Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads' };
 export const HISTORY_CUT = 'Some versions or deleted files were removed early to make room. '
   + 'Those that were in use for the shortest time went first.';
 const NEARLY_FULL = 0.9;
@@ -32,8 +33,8 @@ export function usage(space, action) {
 function history(space) {
   return [el('p', {}, el('b', {}, bytes(space.Versions + space.Trash)),
     ` of ${bytes(space.HistoryBudget)} extra for versions and trash, kept for ${plural(space.HistoryDays, 'day')}`),
-  el('ul', {}, ['Versions', 'Trash'].filter((part) => space[part] > 0)
-    .map((part) => el('li', {}, `${part} ${bytes(space[part])}`))),
+  el('ul', {}, Object.keys(BEYOND_QUOTA).filter((part) => space[part] > 0)
+    .map((part) => el('li', {}, `${BEYOND_QUOTA[part]} ${bytes(space[part])}`))),
   space.HistoryCutAt && el('p', {}, el('span', { class: 'badge warn' }, 'Shortened'), ' ', HISTORY_CUT)];
 }
 

@@ -58,7 +58,6 @@ public final class Change {
     private final AddedRows rows = new AddedRows();
     private final List<Owner> ownersOfMoved = new ArrayList<>();
     private Quota.Growth growth = Quota.Growth.NONE;
-    private long overdraft;
 
     /** Pins of deleted contents are released at {@code releaseAt}. */
     Change(Connection connection, Caller caller, Instant now, Instant releaseAt, EncryptionRule encryption) {
@@ -83,22 +82,22 @@ public final class Change {
 
     /** Adds what this transaction has stored and freed to the counters of its space. Throws QUOTA_EXCEEDED. */
     void chargeQuota(String space) throws SQLException {
-        Quota.add(connection, space, growth, overdraft);
+        Quota.add(connection, space, growth);
     }
 
-    /** Counts the bytes of parts or of public contents; they are negative if these were removed. */
-    public void addBytes(long bytes) {
-        growth = growth.plus(bytes, bytes);
+    /** Counts the parts of unfinished uploads; {@code bytes} is negative if parts were removed. */
+    public void addParts(long bytes) {
+        growth = growth.plus(Quota.Growth.ofParts(bytes));
+    }
+
+    /** Counts contents; {@code bytes} is negative if they were deleted. */
+    public void addStored(long bytes) {
+        growth = growth.plus(Quota.Growth.ofStored(bytes));
     }
 
     /** Counts files that begin to use the quota of a private space; {@code bytes} is negative if they stop. */
     public void addUsed(long bytes) {
-        growth = growth.plus(0, bytes);
-    }
-
-    /** Lets this transaction exceed the quota by the size of a file that its upload will replace. */
-    public void allowOverdraft(long bytes) {
-        overdraft = bytes;
+        growth = growth.plus(Quota.Growth.ofUsed(bytes));
     }
 
     /** The rows that this transaction adds. Code that inserts rows without this class counts them there. */
@@ -113,7 +112,7 @@ public final class Change {
     public void addContent(int space, VersionDraft draft) throws SQLException {
         requireContent(draft.object().label(), draft.metadata());
         FileRows.insertContent(connection, space, draft, caller.owner(), now);
-        growth = growth.plus(draft.object().size(), 0);
+        addStored(draft.object().size());
         rows.add(1);
     }
 
@@ -364,7 +363,7 @@ public final class Change {
     }
 
     private void count(FileRows.Deleted deleted) {
-        growth = growth.plus(-deleted.bytes(), 0);
+        addStored(-deleted.bytes());
         rows.addRewrittenRows(deleted.rows());
     }
 

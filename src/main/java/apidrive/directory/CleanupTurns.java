@@ -57,7 +57,7 @@ public final class CleanupTurns {
         try {
             database.run(connection -> {
                 SpaceLock.acquireSoon(connection, space);
-                Quota.add(connection, space, deletion.on(connection), 0);
+                Quota.add(connection, space, deletion.on(connection));
             });
         } catch (SqlFailure e) {
             if (!e.is(SqlFailure.LOCK_NOT_AVAILABLE)) {

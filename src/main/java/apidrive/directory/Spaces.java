@@ -40,8 +40,8 @@ public final class Spaces {
 
     private static final String CREATE = """
             WITH created AS (
-                INSERT INTO directory.space (name, account, quota, used, stored)
-                SELECT ?, account, default_quota, default_quota * 0, default_quota * 0
+                INSERT INTO directory.space (name, account, quota, used, stored, parts)
+                SELECT ?, account, default_quota, default_quota * 0, default_quota * 0, default_quota * 0
                   FROM directory.account LEFT JOIN directory.policy ON NOT is_group WHERE account = ?
                 RETURNING space),
             top AS (
@@ -116,7 +116,7 @@ public final class Spaces {
             HistoryUsage history, RowUsage rows) {
         /** All bytes that count against the quota. */
         public long used() {
-            return files + uploads + outside;
+            return files + outside;
         }
     }
 
@@ -242,12 +242,12 @@ public final class Spaces {
     }
 
     /** Returns how many bytes a new version of this file, which need not exist, may have. */
-    static long roomFor(Connection connection, PathLookup.Found file) throws SQLException {
+    public static long roomFor(Connection connection, PathLookup.Found file) throws SQLException {
         return remainingQuota(connection, file.path().space(), freedByReplacing(connection, file));
     }
 
     /** Returns the bytes that leave the quota when this file, which need not exist, gets a new version. */
-    public static long freedByReplacing(Connection connection, PathLookup.Found file) throws SQLException {
+    private static long freedByReplacing(Connection connection, PathLookup.Found file) throws SQLException {
         return file.isVisible() && Bucket.makesHistory(connection, file)
                 ? Sql.first(connection, CURRENT_SIZE, row -> row.getLong(1), file.space(), file.last()).orElse(0L) : 0;
     }

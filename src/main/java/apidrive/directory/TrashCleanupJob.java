@@ -74,11 +74,11 @@ public final class TrashCleanupJob implements Job {
         Instant releaseAt = now.plus(restoreWindow);
         FileRows.Deleted older = FileRows.deleteOlder(connection, space, entries, OLDER_VERSIONS, releaseAt);
         if (older.rows() >= OLDER_VERSIONS) {
-            return new Quota.Growth(-older.bytes(), 0);
+            return Quota.Growth.ofStored(-older.bytes());
         }
         long freed = older.bytes() + FileRows.deleteAll(connection, space, entries, releaseAt).bytes();
         EntryRows.delete(connection, space, entries);
-        return new Quota.Growth(-freed, 0);
+        return Quota.Growth.ofStored(-freed);
     }
 
     /** Returns a batch of these entries and of those below them. With each folder, it has everything in it. */

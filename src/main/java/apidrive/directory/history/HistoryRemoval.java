@@ -70,6 +70,6 @@ record HistoryRemoval(Duration restoreWindow) {
 
     private Quota.Growth release(Connection connection, int space, List<UUID> contents, Instant now)
             throws SQLException {
-        return new Quota.Growth(-FileRows.release(connection, space, contents, now.plus(restoreWindow)).bytes(), 0);
+        return Quota.Growth.ofStored(-FileRows.release(connection, space, contents, now.plus(restoreWindow)).bytes());
     }
 }

@@ -11,9 +11,10 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
 
 /**
- * The counters of a space that has a quota. In a private space, the quota counts the size of each current file, the
- * versions in buckets with versioning, and the parts of unfinished uploads. A public space has no history, so all its
- * stored bytes count. The calling method owns the transaction, and holds the lock of the space.
+ * The counters of a space that has a quota. In a private space, the quota counts the size of each current file, and
+ * the versions in buckets with versioning. A public space has no history, so all its stored bytes count. The parts of
+ * unfinished uploads may take as much again, because they may be about to replace all files. The calling method owns
+ * the transaction, and holds the lock of the space.
  */
 public final class Quota {
     /** The placeholder selects the entries at which the walk begins. */
@@ -41,9 +42,9 @@ public final class Quota {
     private static final String SET = """
             UPDATE directory.space AS chosen
                SET quota = ?, peak_until = now() + make_interval(days => history_days),
-                   (used, stored, peak) = (
-                   SELECT CASE WHEN NOT is_set THEN NULL WHEN account IS NULL THEN contents ELSE (%s) END + parts,
-                          CASE WHEN is_set THEN contents + parts END, contents
+                   (used, stored, parts, peak) = (
+                   SELECT CASE WHEN NOT is_set THEN NULL WHEN account IS NULL THEN contents ELSE (%s) END,
+                          CASE WHEN is_set THEN contents END, CASE WHEN is_set THEN second.parts END, contents
                      FROM (SELECT ?::boolean) AS given (is_set),
                           (SELECT COALESCE(sum(size), 0) FROM directory.content
                             WHERE space = chosen.space) AS first (contents),
@@ -51,20 +52,34 @@ public final class Quota {
                             WHERE space = chosen.space AND upload IS NOT NULL) AS second (parts))
              WHERE name = ?""".formatted(OF_SPACE);
     private static final String ADD = """
-            UPDATE directory.space SET used = used + ?, stored = stored + ? WHERE name = ? AND quota IS NOT NULL
-            RETURNING used + directory.used_outside(account) - quota""";
+            UPDATE directory.space SET used = used + ?, stored = stored + ?, parts = parts + ?
+             WHERE name = ? AND quota IS NOT NULL
+            RETURNING used + directory.used_outside(account) > quota, parts > quota""";
 
     /**
      * What a transaction adds, in bytes; negative if it frees them.
      *
-     * @param stored the bytes of contents and parts
-     * @param used   those that count against the quota of a private space
+     * @param stored the bytes of contents
+     * @param used   the bytes that count against the quota of a private space
+     * @param parts  the bytes of the parts of unfinished uploads
      */
-    public record Growth(long stored, long used) {
-        public static final Growth NONE = new Growth(0, 0);
+    public record Growth(long stored, long used, long parts) {
+        public static final Growth NONE = new Growth(0, 0, 0);
 
-        public Growth plus(long moreStored, long moreUsed) {
-            return new Growth(stored + moreStored, used + moreUsed);
+        public static Growth ofStored(long bytes) {
+            return new Growth(bytes, 0, 0);
+        }
+
+        public static Growth ofUsed(long bytes) {
+            return new Growth(0, bytes, 0);
+        }
+
+        public static Growth ofParts(long bytes) {
+            return new Growth(0, 0, bytes);
+        }
+
+        public Growth plus(Growth more) {
+            return new Growth(stored + more.stored, used + more.used, parts + more.parts);
         }
     }
 
@@ -81,24 +96,26 @@ public final class Quota {
         return Sql.first(connection, OF_ENTRY, row -> row.getLong(1), entry, space).orElseThrow();
     }
 
-    /**
-     * Adds to the counters. Call this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED if the
-     * use grows to more than {@code overdraft} bytes above the quota.
-     */
-    public static void add(Connection connection, String space, Growth growth, long overdraft) throws SQLException {
+    /** Adds to the counters. Call this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED. */
+    public static void add(Connection connection, String space, Growth growth) throws SQLException {
         if (growth.equals(Growth.NONE)) {
             return;
         }
         long used = FilePath.isPublic(space) ? growth.stored() : growth.used();
-        long excess = Sql.first(connection, ADD, row -> row.getLong(1), used, growth.stored(), space).orElse(0L);
-        if (used > 0 && excess > overdraft) {
-            throw exceeded();
-        }
+        Sql.each(connection, ADD, row -> {
+            if (used > 0 && row.getBoolean(1)) {
+                throw exceeded();
+            }
+            if (growth.parts() > 0 && row.getBoolean(2)) {
+                throw QUOTA_EXCEEDED.because("the unfinished uploads together are larger than the quota; discard some "
+                        + "on the account page, or wait until they have ended");
+            }
+        }, used, growth.stored(), growth.parts(), space);
     }
 
     /** The error for a file that does not fit into the quota. */
     public static ProblemException exceeded() {
-        return QUOTA_EXCEEDED.because("this does not fit into the quota, which also counts unfinished uploads, public "
-                + "data and the versions in S3 buckets; delete files, or ask an administrator for more space");
+        return QUOTA_EXCEEDED.because("this does not fit into the quota, which also counts public data and the "
+                + "versions in S3 buckets; delete files, or ask an administrator for more space");
     }
 }

@@ -99,7 +99,7 @@ public final class StrangersRemoval {
             return Sql.run(connection, DELETE_FOLDERS, owned) > 0 || Sql.run(connection, PASS_ON, owned) > 0
                     || Sql.run(connection, PASS_ON_TRASH, owned) > 0;
         }
-        change.addBytes(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
+        change.addStored(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
         EntryRows.repairAfterDeletion(connection, space, files);
         return true;
     }

@@ -54,6 +54,6 @@ public final class MultipartCleanupJob implements Job {
         Optional<UUID> due = Sql.first(connection, DUE, row -> row.getObject(1, UUID.class), now, turn.space());
         long freed = due.isEmpty() ? 0
                 : MultipartRows.delete(connection, turn.space(), due.get(), now.plus(restoreWindow));
-        return new Quota.Growth(-freed, -freed);
+        return Quota.Growth.ofParts(-freed);
     }
 }

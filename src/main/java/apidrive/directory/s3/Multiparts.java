@@ -106,10 +106,12 @@ public final class Multiparts {
         });
     }
 
-    /** Returns how many bytes the quota allows for a part, including those of the part and file to be replaced. */
+    /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */
     public long room(Multipart upload, Caller caller, int number) {
-        return database.inSnapshot(connection -> Spaces.remainingQuota(connection, upload.key().space(),
-                PartRows.size(connection, upload, number) + replacedBytes(connection, upload, caller)));
+        return database.inSnapshot(connection -> {
+            long room = Spaces.roomFor(connection, PathLookup.find(connection, upload.key().path(), caller));
+            return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
+        });
     }
 
     /** Adds stored bytes as a part, which replaces an earlier part with this number. */
@@ -121,7 +123,6 @@ public final class Multiparts {
             Multipart.Part part =
                     new Multipart.Part(number, bytes.content(), object, content.md5(), checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
-            change.allowOverdraft(replacedBytes(change.connection(), upload, caller));
             return part;
         });
     }
@@ -159,7 +160,7 @@ public final class Multiparts {
     public void abort(String space, UUID id, Caller caller) {
         directory.run(Action.UPLOAD, FilePath.parse(space, ""), caller, change -> {
             Multipart upload = lock(change, space, id).requireUnfinished();
-            change.addBytes(-MultipartRows.delete(change.connection(), upload.space(), id, change.releaseAt()));
+            change.addParts(-MultipartRows.delete(change.connection(), upload.space(), id, change.releaseAt()));
         });
     }
 
@@ -181,9 +182,5 @@ public final class Multiparts {
         PathLookup.Found top = PathLookup.find(connection, FilePath.parse(name, ""), caller.withoutLimit());
         top.inherited().require(top.path(), Right.ADD, Right.DELETE);
         return top.space();
-    }
-
-    private static long replacedBytes(Connection connection, Multipart upload, Caller caller) throws SQLException {
-        return Spaces.freedByReplacing(connection, PathLookup.find(connection, upload.key().path(), caller));
     }
 }

@@ -27,7 +27,8 @@ final class PartRows {
               FROM directory.part WHERE space = ? AND %s""";
     private static final String OF_UPLOAD = SELECT.formatted("upload = ? AND number > ? ORDER BY number LIMIT ?");
     private static final String OF_CONTENT = SELECT.formatted("content = ? ORDER BY number");
-    private static final String SIZE = "SELECT size FROM directory.part WHERE space = ? AND upload = ? AND number = ?";
+    private static final String OTHERS =
+            "SELECT sum(size) FROM directory.part WHERE space = ? AND upload = ? AND number <> ?";
     private static final String INSERT = """
             INSERT INTO directory.part
                    (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, payer, pin)
@@ -54,9 +55,9 @@ final class PartRows {
         return Sql.rows(connection, OF_CONTENT, PartRows::part, space, content);
     }
 
-    /** Returns the size of a part; zero if the upload does not have it. */
-    static long size(Connection connection, Multipart upload, int number) throws SQLException {
-        return Sql.first(connection, SIZE, row -> row.getLong(1), upload.space(), upload.id(), number).orElse(0L);
+    /** Returns the bytes of the parts that do not have this number. */
+    static long sizeOfOthers(Connection connection, Multipart upload, int number) throws SQLException {
+        return Sql.first(connection, OTHERS, row -> row.getLong(1), upload.space(), upload.id(), number).orElse(0L);
     }
 
     /** Adds a part, and deletes an earlier one with its number. Throws BUSY if its pin is already in use. */
@@ -70,7 +71,7 @@ final class PartRows {
         if (rows == 0) {
             throw FileRows.pinInUse();
         }
-        change.addBytes(part.size() - freed);
+        change.addParts(part.size() - freed);
         change.rows().add(1);
     }
 
@@ -79,8 +80,8 @@ final class PartRows {
             throws SQLException {
         Connection connection = change.connection();
         Sql.run(connection, MOVE, content, upload.space(), connection.createArrayOf("uuid", pins(parts).toArray()));
-        change.addBytes(-parts.stream().mapToLong(Multipart.Part::size).sum());
-        change.addBytes(-deleteAll(connection, upload.space(), upload.id(), change.releaseAt()));
+        change.addParts(-parts.stream().mapToLong(Multipart.Part::size).sum());
+        change.addParts(-deleteAll(connection, upload.space(), upload.id(), change.releaseAt()));
     }
 
     /** Deletes the parts of an upload, and schedules the release of their pins. Returns their total size. */

@@ -179,6 +179,17 @@ class MultipartsTest {
     }
 
     @Test
+    void an_upload_can_replace_a_file_that_fills_the_quota() {
+        for (int size : List.of(QUOTA, QUOTA - 1)) {
+            Multipart upload = start();
+            assertThat(uploads.room(upload, CALLER, 1)).isEqualTo(QUOTA);
+            complete(upload, put(upload, 1, size));
+        }
+
+        assertThat(spaces.usage("ada").uploads()).isZero();
+    }
+
+    @Test
     void the_pin_collector_and_fsck_know_all_parts() {
         Multipart upload = start();
         Multipart.Part ofFile = put(upload, 1, 10);
@@ -290,8 +301,8 @@ class MultipartsTest {
 
     /** Returns the counter of the quota, after comparing it with the sum of all rows. */
     private long used() {
-        long used = database.number("SELECT used FROM directory.space WHERE name = 'ada'");
-        assertThat(spaces.usage("ada").used()).isEqualTo(used);
+        long used = database.number("SELECT used + parts FROM directory.space WHERE name = 'ada'");
+        assertThat(spaces.usage("ada").used() + spaces.usage("ada").uploads()).isEqualTo(used);
         return used;
     }
 
