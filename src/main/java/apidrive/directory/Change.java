@@ -338,13 +338,13 @@ public final class Change {
     }
 
     /**
-     * Where the old version would become history, equal bytes make no new one. The version then takes the new content,
+     * Where the old version would become history, a repetition makes no new one. The version takes the new content,
      * because a client may upload a file again to repair it, and S3 clients check the ETag of their parts.
      */
     private FileVersion replace(Found folder, long file, FileVersion old, VersionDraft draft) throws SQLException {
         int space = folder.space();
         boolean isRetiring = Bucket.makesHistory(connection, folder);
-        boolean isRewrite = isRetiring && old.object().digests().equals(draft.object().digests());
+        boolean isRewrite = isRetiring && draft.repeats(old);
         FileVersion version = draft.withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
                 .version(old.number() + (isRewrite ? 0 : 1), now);
         rows.addVersion(version);

@@ -3,8 +3,10 @@ package apidrive.directory;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
+import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 
 /**
@@ -16,6 +18,10 @@ import apidrive.common.tree.StoredObject;
  */
 public record VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
         Map<String, String> metadata, FileStat stat) {
+    /** The metadata in which rclone, s3fs and s3cmd describe the local file. */
+    private static final Set<String> OF_FILE_SYSTEM =
+            Set.of("mtime", "atime", "btime", "ctime", "mode", "uid", "gid", "md5chksum", "s3cmd-attrs");
+
     /** A draft without a date and an executable bit. */
     public VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
             Map<String, String> metadata) {
@@ -30,6 +36,18 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
     /** Returns the draft with the values of {@code defaults} that its own stat lacks. */
     public VersionDraft withDefaults(FileStat defaults) {
         return new VersionDraft(content, object, encrypted, metadata, stat.or(defaults));
+    }
+
+    /**
+     * Whether the draft has the bytes of a version, and loses nothing that may be needed to read them, such as a
+     * Content-Encoding, or the key of a client's encryption in the metadata.
+     */
+    boolean repeats(FileVersion version) {
+        Label old = version.object().label();
+        return object.size() == version.object().size() && object.digests().equals(version.object().digests())
+                && object.label().contentEncoding().equals(old.contentEncoding())
+                && version.metadata().entrySet().stream().allMatch(item ->
+                        OF_FILE_SYSTEM.contains(item.getKey()) || metadata.entrySet().contains(item));
     }
 
     public FileVersion version(int number, Instant now) {

@@ -108,6 +108,17 @@ class FileDatesTest {
     }
 
     @Test
+    void equal_bytes_update_the_date_and_make_a_version_only_if_metadata_would_be_lost() {
+        files.write("equal", "x");
+        files.put("equal", "x", DATE, OLD, "Apidrive-Meta-Key", "secret").is(200);
+        files.get("equal?version=2").is(404);
+
+        files.write("equal", "x");
+
+        assertThat(files.read("equal?version=1&info")).contains(OLD, "secret");
+    }
+
+    @Test
     void touch_makes_no_version_and_obeys_rights_conditions_and_locks() {
         files.write("touched", "x");
 
