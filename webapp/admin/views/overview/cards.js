@@ -32,8 +32,8 @@ export function spacesCard(spaces) {
     table('Largest spaces', [
       { title: 'Name', cell: ({ Name }) => el('div', { class: 'named' },
         el('div', {}, el('a', { href: `#files/${encodeURIComponent(Name)}/` }, Name))) },
-      { title: 'Size of files', kind: 'half', cell: ({ Bytes, Quota }) =>
-        meter(Bytes, Quota ?? total, bytes(Bytes) + (Quota === null ? '' : ` of ${bytes(Quota)}`)) },
+      { title: 'Size of files', kind: 'half', cell: ({ Bytes, Used, Quota }) =>
+        meter(Used ?? Bytes, Quota ?? total, bytes(Used ?? Bytes) + (Quota === null ? '' : ` of ${bytes(Quota)}`)) },
     ], used.slice(0, MAX_SPACES), '', (space) => space.Name));
 }
 

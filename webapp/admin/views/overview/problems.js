@@ -51,7 +51,7 @@ export function problemsOf(
     here && here.State !== 'active' && notActive(here, tools),
     storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
     owners.length > 0 && keptForOthers(owners),
-    ...spaces.filter((space) => isNearlyFull(space.Bytes, space.Quota)).map((space) => spaceFull(space, tools)),
+    ...spaces.filter((space) => isNearlyFull(space.Used, space.Quota)).map((space) => spaceFull(space, tools)),
     ...spaces.filter((space) => isNearlyFull(space.RowBytes, space.RowLimit)).map((space) => rowsFull(space, tools)),
   ].filter(Boolean);
 }
@@ -167,10 +167,10 @@ const keptForOthers = (owners) => ({
   actions: [['Show servers', '#network']],
 });
 
-const spaceFull = ({ Name, Bytes, Quota }, tools) => ({
-  key: `space ${Name}`, state: `a space is ${fullness(Bytes, Quota)}`,
-  title: `The space “${Name}” is ${fullness(Bytes, Quota)}`,
-  text: `It uses ${bytes(Bytes)} of ${bytes(Quota)}, with older versions and the trash.`,
+const spaceFull = ({ Name, Used, Quota }, tools) => ({
+  key: `space ${Name}`, state: `a space is ${fullness(Used, Quota)}`,
+  title: `The space “${Name}” is ${fullness(Used, Quota)}`,
+  text: `It uses ${bytes(Used)} of ${bytes(Quota)}.`,
   actions: [makeRoom(Name, tools)],
 });
 

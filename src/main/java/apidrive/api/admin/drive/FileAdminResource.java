@@ -37,13 +37,13 @@ public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM directory.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
     private static final String LIMITS = """
-            SELECT name, quota, %s FROM directory.space LEFT JOIN directory.row_usage USING (space)"""
+            SELECT name, quota, used, %s FROM directory.space LEFT JOIN directory.row_usage USING (space)"""
             .formatted(RowUsage.COLUMNS);
 
     private record Usage(String name, long files, long bytes, long inTrash) {
     }
 
-    private record Limits(String name, Long quota, RowUsage rows) {
+    private record Limits(String name, Long quota, Long used, RowUsage rows) {
     }
 
     private final Database database;
@@ -73,12 +73,14 @@ public final class FileAdminResource {
     @Path("spaces")
     public List<Document> usage() {
         Map<String, Limits> all = database.rows(LIMITS, row ->
-                new Limits(row.getString(1), row.getObject(2, Long.class), RowUsage.of(row)))
+                new Limits(row.getString(1), row.getObject(2, Long.class),
+                row.getObject(3, Long.class), RowUsage.of(row)))
                 .stream().collect(Collectors.toMap(Limits::name, limits -> limits));
         return usage.result().stream().filter(space -> all.containsKey(space.name())).map(space -> {
             Limits limits = all.get(space.name());
             return new Document().with("Name", space.name()).with("Files", space.files()).with("Bytes", space.bytes())
                     .with("InTrash", space.inTrash()).with("Quota", limits.quota())
+                    .with("Used", limits.used())
                     .with("RowBytes", limits.rows().bytes()).with("RowLimit", limits.rows().limit());
         }).toList();
     }
