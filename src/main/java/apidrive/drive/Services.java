@@ -45,7 +45,6 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
 
     /** Opens the version at this path for a caller. A reset that takes the caller's right ends the read. */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
-        return path.isPublic() ? open(version)
-                : open(version).withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller));
+        return open(version).withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller));
     }
 }

@@ -93,9 +93,11 @@ public final class BatchResource {
 
     @POST
     @Path("retrieve")
-    public StreamingOutput retrieve(InputStream body) {
+    public StreamingOutput retrieve(InputStream body, @Context HttpServletRequest request) {
+        Owner owner = leases.owner(request);
         RequestScope.hold(batches);
         List<Object> wanted = ids(body);
+        leases.requireStill(owner, request);
         return out -> {
             for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
                 retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
@@ -109,6 +111,7 @@ public final class BatchResource {
         Owner owner = leases.owner(request);
         RequestScope.hold(batches);
         List<Object> wanted = ids(body);
+        leases.requireStill(owner, request);
         return out -> {
             for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
                 renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
@@ -123,6 +126,7 @@ public final class BatchResource {
         try {
             for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
                 requireBelowLimit(results.size() + inFlight.size());
+                leases.requireStill(owner, httpRequest);
                 if (inFlight.size() == MAX_IN_FLIGHT) {
                     results.add(Format.BSON.write(inFlight.remove().join()));
                 }

@@ -1,5 +1,7 @@
 package apidrive.api.chunks;
 
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,13 @@ public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenti
 
     Owner owner(HttpServletRequest request) {
         return authenticator.owner(request);
+    }
+
+    /** Throws UNAUTHENTICATED if a slow request has outlasted its credential by more than a few seconds. */
+    void requireStill(Owner owner, HttpServletRequest request) {
+        if (!owner.isStranger() && !owner.equals(owner(request))) {
+            throw UNAUTHENTICATED.because("your access has ended since this request began; sign in again");
+        }
     }
 
     /** Stores a chunk without waiting. May throw BUSY or QUOTA_EXCEEDED instead of returning a future. */
