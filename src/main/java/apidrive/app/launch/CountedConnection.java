@@ -1,20 +1,25 @@
 package apidrive.app.launch;
 
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.common.net.ClientNetwork;
 import apidrive.common.net.HeaderMemory;
+import apidrive.http.connection.SlowClientFilter;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.IdleTimeout;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
+import org.eclipse.jetty.util.Callback;
 
 /**
  * A connection of Jetty that reports to {@link ConnectionMemory}. Jetty limits only the bytes of a header, but parsed,
@@ -76,6 +81,25 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     public void onFillable() {
         super.onFillable();
         countBytes();  // of a header that is not complete yet
+    }
+
+    /**
+     * Ends the connection with each answer that Jetty gives by itself, as for {@code /WEB-INF/}. Such requests wait in
+     * no queue of the node, so a client that pipelines them would keep a thread for as long as it likes.
+     */
+    @Override
+    protected HttpStreamOverHTTP1 newHttpStream(String method, String uri, HttpVersion version) {
+        return new HttpStreamOverHTTP1(method, uri, version) {
+            @Override
+            public void send(MetaData.Request head, MetaData.Response response, boolean isLast, ByteBuffer content,
+                    Callback callback) {
+                Request request = response == null ? null : getHttpChannel().getRequest();
+                if (request != null && request.getAttribute(SlowClientFilter.REACHED) == null) {
+                    getGenerator().setPersistent(false);
+                }
+                super.send(head, response, isLast, content, callback);
+            }
+        };
     }
 
     @Override

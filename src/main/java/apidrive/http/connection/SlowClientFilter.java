@@ -34,6 +34,8 @@ import org.slf4j.LoggerFactory;
  * memory. The rest of the chain runs after this filter has returned, so it must not be the container's chain.
  */
 public final class SlowClientFilter implements Filter {
+    /** The attribute of each request that has reached this filter. */
+    public static final String REACHED = "apidrive.reached";
     private static final Logger LOG = LoggerFactory.getLogger(SlowClientFilter.class);
     /** The memory for all exchanges that wait, except those that a bulkhead limits. */
     private static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
@@ -66,6 +68,7 @@ public final class SlowClientFilter implements Filter {
     @Override
     public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        received.setAttribute(REACHED, true);
         if (!received.isAsyncSupported()) {
             if (!hasWarned.getAndSet(true)) {
                 LOG.warn("slow clients are not limited: a valve or filter does not support asynchronous requests");

@@ -91,6 +91,9 @@ class ServeIT {
                     .isEqualTo("404 404 - content is not hosted here.");
             assertServesLibraries(url);
             assertRefusesBareLineFeeds(url);
+            assertThat(Stream.of("GET /health/live", "GET /WEB-INF/x", "OPTIONS *", "GET /%5C"))
+                    .as("Jetty's own answers end the connection").map(line -> answersToTwo(url, line))
+                    .containsExactly(2, 1, 1, 1);
         }
     }
 
@@ -204,6 +207,15 @@ class ServeIT {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
+        }
+    }
+
+    /** Pipelines a request twice, and counts the answers. */
+    private static int answersToTwo(URI url, String line) throws IOException {
+        String head = line + " HTTP/1.1\r\nHost: localhost\r\n";
+        try (Socket socket = new Socket("127.0.0.1", url.getPort())) {
+            socket.getOutputStream().write((head + "\r\n" + head + "Connection: close\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8).split("HTTP/1.1 \\d").length - 1;
         }
     }
 }
