@@ -312,6 +312,7 @@ CREATE TABLE directory.trash (
     path       text        NOT NULL,
     deleted_at timestamptz NOT NULL,
     ends_at    timestamptz NOT NULL,
+    is_partial boolean     NOT NULL DEFAULT false,
     PRIMARY KEY (space, entry),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
@@ -324,6 +325,8 @@ COMMENT ON COLUMN directory.trash.space IS 'Space that contains the entry';
 COMMENT ON COLUMN directory.trash.entry IS 'Number of the entry; its parent is the folder trash/';
 COMMENT ON COLUMN directory.trash.path IS 'Path of the entry when it was deleted';
 COMMENT ON COLUMN directory.trash.deleted_at IS 'When the entry was deleted';
+COMMENT ON COLUMN directory.trash.is_partial IS
+    'Whether a file of this item has lost its last version, so that it is missing or older than when it was deleted';
 COMMENT ON COLUMN directory.trash.ends_at IS 'When the entry is permanently deleted, with everything in it';
 
 -- Deleting a key in a bucket with versioning moves its file to the trash and adds two rows: one for the file, then

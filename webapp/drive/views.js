@@ -13,6 +13,7 @@ import { lockedView } from './locked.js';
 
 const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
+const WAS_IN = { title: 'Was in', text: (item) => (item.IsPartial ? 'Incomplete · ' : '') + locationOf(item) };
 const SHARED_WITH = {
   title: 'Shared with',
   text: (item) => {
@@ -129,10 +130,11 @@ async function trash(accountLoaded, [name]) {
   const { entries, unreadable } = await listTrash(space);
   const { HistoryDays = 30, HistoryCutAt } = account.spaces.find(({ Name }) => Name === space) ?? {};
   const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
+    + (entries.some(({ IsPartial }) => IsPartial) ? ' Incomplete items lack files or their last changes.' : '')
     + (HistoryCutAt ? ` ${HISTORY_CUT}` : '')
     + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '')
     + aboutUnreadable(unreadable);
-  return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' }, about,
+  return { title: 'Trash', isTrash: true, space, column: WAS_IN, about,
     items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
       ModifiedAt: entry.DeletedAt })),
     empty: ['delete', 'The trash is empty', 'What you delete appears here.'] };

@@ -1,7 +1,9 @@
 package apidrive.directory;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -25,7 +27,7 @@ import apidrive.directory.right.Right;
 public final class Trash {
     /** Lists only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > ? AND entry > ?
                AND (? AND COALESCE(moved_at, deleted_at) > ?
@@ -38,15 +40,18 @@ public final class Trash {
             "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? RETURNING ends_at";
     private static final String END =
             "SELECT ends_at FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? FOR UPDATE";
+    private static final String IS_PARTIAL =
+            "SELECT FROM directory.trash WHERE space = ? AND entry = ? AND is_partial";
     private static final String SET_END = "UPDATE directory.trash SET ends_at = ? WHERE space = ? AND entry = ?";
 
     /**
      * A file or folder in the trash.
      *
-     * @param number the entry's number, which {@link #restore} needs
-     * @param path   its path before it was deleted
+     * @param number    the entry's number, which {@link #restore} needs
+     * @param path      its path before it was deleted
+     * @param isPartial whether files are missing, or older than they were then
      */
-    public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt) {
+    public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt, boolean isPartial) {
     }
 
     private final Directory directory;
@@ -98,8 +103,14 @@ public final class Trash {
     public FilePath restore(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         return directory.change(Action.RESTORE, item.path(), caller, change -> {
+            Connection connection = change.connection();
             // Another folder, with other rights, may have the old path by now.
-            PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).require(Right.READ);
+            Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
+            top.require(Right.READ);
+            if (Sql.first(connection, IS_PARTIAL, row -> true, top.space(), number).isPresent()
+                    && VisibleHistory.start(connection, top, caller, Right.READ).isAfter(VisibleHistory.ALL)) {
+                throw FORBIDDEN.because("only the owner can restore this, because it may now have earlier versions");
+            }
             restore(change, number, item.path());
             return item.path();
         });
@@ -143,7 +154,7 @@ public final class Trash {
     private static Item item(String space, ResultSet row) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
-                Instants.instant(row, 4));
+                Instants.instant(row, 4), row.getBoolean(6));
     }
 
     private Item item(String space, long number, Caller caller) {

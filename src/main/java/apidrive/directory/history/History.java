@@ -90,6 +90,9 @@ public final class History {
                    SELECT FROM directory.version AS older
                     WHERE space = file.space AND entry = file.entry AND version < file.version
                       AND (SELECT size > 0 FROM directory.content WHERE content = older.content))""";
+    private static final String MARK_PARTIAL = """
+            WITH ended AS (DELETE FROM directory.right WHERE space = ? AND entry = ?)
+            UPDATE directory.trash SET is_partial = true WHERE space = ? AND entry = ? AND NOT is_partial""";
 
     /** The bytes of a space's history, and its budget. */
     record Size(long bytes, long budget) {
@@ -125,6 +128,14 @@ public final class History {
     /** Whether a file is less than a minute old, and has had no other bytes than its current ones. */
     public static boolean isTemporary(Connection connection, int space, long file, Instant now) throws SQLException {
         return Sql.first(connection, IS_TEMPORARY, row -> true, space, file, now).isPresent();
+    }
+
+    /**
+     * Records that a file in an item of the trash has lost its last version. The one before may be a draft from before
+     * a share, so the file's shares end, and recipients can no longer restore the item.
+     */
+    public static void markPartial(Connection connection, int space, long item, long file) throws SQLException {
+        Sql.run(connection, MARK_PARTIAL, space, file, space, item);
     }
 
     /** Reads all versions of the space, and updates its peak. Empty if the space has been deleted. */

@@ -39,6 +39,11 @@ record HistoryRemoval(Duration restoreWindow) {
                     SELECT FROM directory.trash
                      WHERE space = version.space AND entry = ?::bigint AND deleted_at = ?::timestamptz))
             RETURNING retired_at IS NULL""";
+    /** Many clients create a file empty. Restoring only that version would look like a success. */
+    private static final String DELETE_EMPTY = """
+            DELETE FROM directory.version WHERE space = ? AND entry = ?
+               AND (SELECT size = 0 FROM directory.content WHERE content = version.content)
+            RETURNING content""";
     private static final String NOTE_CUT = "UPDATE directory.space SET history_cut_at = ? WHERE space = ?";
 
     /** Deletes a batch of the versions whose time has ended. */
@@ -57,6 +62,9 @@ record HistoryRemoval(Duration restoreWindow) {
                 contents.add(version.content());
                 if (row.getBoolean(1)) {
                     trashedFiles.add(version.entry());
+                    History.markPartial(connection, space, version.item(), version.entry());
+                    contents.addAll(Sql.rows(connection, DELETE_EMPTY, empty -> empty.getObject(1, UUID.class), space,
+                            version.entry()));
                 }
             }, space, version.entry(), version.number(), version.content(), version.item(), version.deletedAt());
         }

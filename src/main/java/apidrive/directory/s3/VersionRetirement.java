@@ -11,6 +11,7 @@ import apidrive.directory.Change;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.history.History;
 
 /**
  * Takes versions out of the view of S3 clients, as a part of a change. They become history, which only the other
@@ -45,8 +46,11 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
 
     /** Deletes the key of a file that is not in the trash, given the number of its current version. */
     void deleteFile(int number) throws SQLException {
-        if (!leavesNoHistory(number) || change.deleteVersion(bucket.space(), file, number)) {
+        if (!leavesNoHistory(number)) {
             change.moveToTrash(change.target(path));
+        } else if (change.deleteVersion(bucket.space(), file, number)) {
+            change.moveToTrash(change.target(path));
+            History.markPartial(change.connection(), bucket.space(), file, file);
         }
     }
 

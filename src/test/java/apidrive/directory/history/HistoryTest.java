@@ -141,6 +141,29 @@ class HistoryTest {
     }
 
     @Test
+    void a_deleted_file_that_loses_its_last_version_reveals_no_draft_and_does_not_return_empty() {
+        put("draft", 10);
+        pass(Duration.ofDays(1));
+        put("draft", 500);
+        List.of(0, 400).forEach(size -> put("new", size));
+        Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
+        shares.create(new Shares.Grant(path(""), Rights.ALL, Optional.empty()), "everybody", ada);
+        shares.create(new Shares.Grant(path("draft"), new Rights(Set.of(Right.SEE)), Optional.empty()), "everybody",
+                ada);
+        List.of("draft", "new").forEach(file -> trash.add(path(file), app, NONE));
+        put("large", 900);
+        pass(Duration.ofHours(1));
+        put("large", 1);
+
+        pass(Duration.ofHours(1));
+
+        assertThat(items()).hasSize(1);
+        assertThat(database.number("SELECT count(*) FROM directory.share")).isOne();
+        Caller guest = Caller.ofSubject("guest", ada.client(), "everybody");
+        assertThatThrownBy(() -> trash.restore("ada", items().get(0), guest)).matches(FORBIDDEN::matches);
+    }
+
+    @Test
     void only_the_signed_in_owner_removes_history() {
         List.of(1, 2, 3).forEach(size -> put("a", size));
         put("b", 4);
