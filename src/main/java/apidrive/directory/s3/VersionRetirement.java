@@ -16,14 +16,25 @@ import apidrive.directory.history.History;
 /**
  * Takes versions out of the view of S3 clients, as a part of a change. They become history, which only the other
  * protocols show. Backup programs expect a deletion to free space, so there is an exception: in a bucket that was
- * created through S3 and never had versioning, the versions that S3 wrote are deleted for good.
+ * created through S3 and never had versioning, the versions that S3 wrote are deleted for good. That does not
+ * apply to what was moved there, or a thief could destroy the files of any folder.
  */
 record VersionRetirement(Change change, Bucket bucket, FilePath path, long file) {
     private static final String LEAVES_NO_HISTORY = """
             SELECT FROM directory.space JOIN directory.entry AS bucket USING (space)
              WHERE space = ? AND entry = ? AND is_from_s3 AND versioning IS NULL AND NOT s3_history
                AND (SELECT s3_id IS NULL FROM directory.version
-                     WHERE space = bucket.space AND entry = ? AND version = ?)""";
+                     WHERE space = bucket.space AND entry = ? AND version = ?)
+               AND (WITH RECURSIVE above (parent, moved_at) AS (
+                        SELECT ?::bigint, NULL::timestamptz
+                         UNION ALL
+                        SELECT next.* FROM above, LATERAL (
+                            SELECT parent, moved_at FROM directory.entry WHERE entry = above.parent OFFSET 0) AS next)
+                    SELECT count(moved_at) = 0 FROM above)""";
+    /** If the file is restored, another version or marker may have the id null by then. */
+    private static final String GIVE_ID = """
+            UPDATE directory.version SET s3_id = gen_random_uuid()
+             WHERE space = ? AND entry = ? AND version = ? AND s3_id IS NULL""";
     private static final String NEWEST_OTHER = """
             SELECT version FROM directory.version WHERE space = ? AND entry = ? AND version <> ? AND retired_at IS NULL
              ORDER BY version DESC LIMIT 1""";
@@ -60,6 +71,9 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
         int space = bucket.space();
         int number = version.number();
         Optional<Integer> other = Sql.first(connection, NEWEST_OTHER, row -> row.getInt(1), space, file, number);
+        if (bucket.versioning() != Bucket.Versioning.NEVER) {
+            Sql.run(connection, GIVE_ID, space, file, number);
+        }
         if (other.isEmpty() && !isInTrash) {
             deleteFile(number);
             return;
@@ -78,6 +92,6 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
 
     private boolean leavesNoHistory(int number) throws SQLException {
         return Sql.first(change.connection(), LEAVES_NO_HISTORY, row -> true, bucket.space(), bucket.entry(), file,
-                number).isPresent();
+                number, file).isPresent();
     }
 }

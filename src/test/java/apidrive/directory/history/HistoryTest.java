@@ -243,12 +243,16 @@ class HistoryTest {
             List.of(1, 2, 3).forEach(size -> putKey(bucket + "/a", size));
             deleteKey(bucket + "/a", Optional.empty());
         }
+        putKey("folder/moved/a", 4);
+        directory.move(path("folder/moved/"), path("own/moved/"), app, NONE, false);
+        putKey("own/moved/a", 5);
         restoreAll();
         spaces.configure("ada", new SpaceSettings(30, Optional.empty(), false, true), ada);
         List.of(1, 2).forEach(size -> putKey("own/b", size));
 
         assertThat(sizes("own/a")).containsExactly(1L);
         assertThat(sizes("folder/a")).containsExactly(3L, 2L, 1L);
+        assertThat(sizes("own/moved/a")).containsExactly(5L, 4L);
         assertThat(sizes("own/b")).containsExactly(2L, 1L);
     }
 
