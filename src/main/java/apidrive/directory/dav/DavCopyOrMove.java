@@ -38,7 +38,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
         Optional<FilePath> replaced, Precondition condition, Precondition toCondition) {
     private static final String RESTORE_TYPE = """
             UPDATE directory.version SET media_type = ?
-             WHERE space = ? AND entry = ? AND version > ? AND media_type = ?""";
+             WHERE space = ? AND entry = ? AND version >= ? AND media_type = ?""";
 
     /** Throws FORBIDDEN if one path contains the other. */
     public DavCopyOrMove {
