@@ -118,7 +118,8 @@ final class DriveModule implements AutoCloseable {
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
-        jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(), capacity)));
+        jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(),
+                capacity::ifComplete)));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());

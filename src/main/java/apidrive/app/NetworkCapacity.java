@@ -3,11 +3,14 @@ package apidrive.app;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
+import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
@@ -27,18 +30,27 @@ record NetworkCapacity(Membership membership, ChunkService chunks, int copies) i
                 (long) (nodes.stream().mapToDouble(Slots::free).sum() * bytesPerSlot));
     }
 
+    /** Returns the capacity; empty while a node is unreachable, because that one may have the free slots. */
+    Optional<Capacity> ifComplete() {
+        boolean isComplete = members(membership)
+                .allMatch(member -> member.reachable() || member.profile().declared() == AnnouncedState.LEFT);
+        return isComplete ? Optional.of(get()) : Optional.empty();
+    }
+
     /** Returns the slots of each reachable node, as reported a few seconds ago. */
     static Map<NodeId, Slots> slotsByNode(Membership membership) {
         Map<NodeId, Slots> slots = new HashMap<>();
-        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
-        while (!page.isEmpty()) {
-            for (Member member : page.stream().filter(Member::reachable).toList()) {
-                LoadReport load = member.id().equals(membership.id()) ? membership.loadReport()
-                        : member.loadReport().orElse(LoadReport.NONE);
-                slots.put(member.id(), new Slots(member.profile().slots(), load.slotsUsed()));
-            }
-            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
-        }
+        members(membership).filter(Member::reachable).forEach(member -> {
+            LoadReport load = member.id().equals(membership.id()) ? membership.loadReport()
+                    : member.loadReport().orElse(LoadReport.NONE);
+            slots.put(member.id(), new Slots(member.profile().slots(), load.slotsUsed()));
+        });
         return slots;
+    }
+
+    private static Stream<Member> members(Membership membership) {
+        return Stream.iterate(membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE), page -> !page.isEmpty(),
+                page -> membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE))
+                .flatMap(List::stream);
     }
 }

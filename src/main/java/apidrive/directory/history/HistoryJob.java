@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import apidrive.cluster.status.Capacity;
@@ -41,6 +42,9 @@ public final class HistoryJob implements Job {
             SELECT space, name, (SELECT max(number) FROM directory.change WHERE change.space = space.space),
                    stored - used > %s
               FROM directory.space WHERE account IS NOT NULL""".formatted(History.BUDGET);
+    private static final String IN_OTHER_STORES = """
+            SELECT DISTINCT piece.space FROM directory.piece JOIN directory.store USING (store)
+             WHERE store.kind <> 'server'""";
     private static final String BEING_FREED = "SELECT sum(size) FROM directory.pending_release";
 
     private record Space(int number, String name, long lastChange, boolean isOver) {
@@ -60,14 +64,14 @@ public final class HistoryJob implements Job {
     }
 
     private final Database database;
-    private final Supplier<Capacity> capacity;
+    private final Supplier<Optional<Capacity>> capacity;
     private final HistoryRemoval removal;
     private final CleanupTurns expiry;
     private final Map<Integer, Visit> visits = new HashMap<>();
     private Instant shortSince;
 
-    /** {@code restoreWindow} must be the same as for the directory. {@code capacity} is that of the whole drive. */
-    public HistoryJob(Database database, Duration restoreWindow, Supplier<Capacity> capacity) {
+    /** {@code restoreWindow} must be the same as for the directory. {@code capacity} is the drive's, if known. */
+    public HistoryJob(Database database, Duration restoreWindow, Supplier<Optional<Capacity>> capacity) {
         this.database = database;
         this.capacity = capacity;
         this.removal = new HistoryRemoval(restoreWindow);
@@ -90,7 +94,7 @@ public final class HistoryJob implements Job {
         List<Space> spaces = database.inTransactionByIndex(connection -> Sql.rows(connection, SPACES,
                 row -> new Space(row.getInt(1), row.getString(2), row.getLong(3), row.getBoolean(4))));
         long shortage = shortage(now);
-        Optional<Space> due = shortage > 0 ? spaces.stream().max(Comparator.comparing(space -> last(space).bytes()))
+        Optional<Space> due = shortage > 0 ? largestInSlots(spaces)
                 : spaces.stream().filter(space -> !last(space).nextAt(space).isAfter(now))
                         .min(Comparator.comparing(space -> last(space).nextAt(space)));
         if (due.isEmpty()) {
@@ -100,14 +104,20 @@ public final class HistoryJob implements Job {
         return PAUSE.plus(last(due.get()).took().multipliedBy(PAUSE_FACTOR));
     }
 
+    /** Leaves out the spaces with pieces in other stores, because removing these frees no slot. */
+    private Optional<Space> largestInSlots(List<Space> spaces) {
+        Set<Integer> elsewhere = Set.copyOf(database.rows(IN_OTHER_STORES, row -> row.getInt(1)));
+        return spaces.stream().filter(space -> !elsewhere.contains(space.number()))
+                .max(Comparator.comparing(space -> last(space).bytes()));
+    }
+
     private Visit last(Space space) {
         return visits.getOrDefault(space.number(), Visit.NEVER);
     }
 
     /** Returns the bytes that the drive needs from the history now. */
     private long shortage(Instant now) {
-        Capacity drive = capacity.get();
-        long missing = drive.total() / RESERVE_DIVISOR - drive.free();
+        long missing = capacity.get().map(drive -> drive.total() / RESERVE_DIVISOR - drive.free()).orElse(0L);
         if (missing <= 0 || shortSince == null) {
             shortSince = missing <= 0 ? null : now;
             return 0;

@@ -76,7 +76,7 @@ class HistoryTest {
     private Capacity drive = new Capacity(10_000, 10_000);
     private final Directory directory =
             new Directory(runner, () -> NodeId.LOWEST, () -> now, Duration.ofDays(2), () -> { });
-    private final HistoryJob job = new HistoryJob(runner, Duration.ofDays(2), () -> drive);
+    private final HistoryJob job = new HistoryJob(runner, Duration.ofDays(2), () -> Optional.of(drive));
     private final Trash trash = new Trash(directory, runner);
     private final Spaces spaces = new Spaces(runner);
     private final Buckets buckets = new Buckets(directory, runner);
