@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import apidrive.directory.FilePath;
+import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -57,7 +58,11 @@ public final class FileUrl {
         Arrays.stream(query == null ? new String[0] : query.split("&")).filter(pair -> !pair.isEmpty())
                 .forEach(pair -> {
             String[] parts = pair.replace('+', ' ').split("=", 2);
-            parameters.put(decoded(parts[0]), parts.length < 2 ? "" : decoded(parts[1]));
+            String value = parts.length < 2 ? "" : decoded(parts[1]);
+            String earlier = parameters.put(decoded(parts[0]), value);
+            if (earlier != null && !earlier.equals(value) && !AuthHeaders.isSafe(request)) {
+                throw MALFORMED.because("the query has two values for '" + parts[0] + "'");
+            }
         });
         return parameters;
     }

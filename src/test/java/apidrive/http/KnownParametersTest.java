@@ -45,7 +45,8 @@ class KnownParametersTest {
     @ParameterizedTest
     @CsvSource({"DELETE, all/file?versions", "DELETE, all/?recursive&prefix=x", "DELETE, all/?recursive=no",
         "PUT, all/file?append", "PUT, all/file?size=5", "PUT, new/?check", "POST, all/file?trash&version=1",
-        "POST, all/file?trash=false", "POST, all/file?move=a&copy=b", "POST, all/file?move=a&version=1"})
+        "POST, all/file?trash=false", "POST, all/file?move=a&copy=b", "POST, all/file?move=a&version=1",
+        "POST, all/file?move=a&move=b"})
     void the_routes_of_files_refuse_it(String method, String path) {
         assertThat(files.status(method, path)).isEqualTo(400);
     }
@@ -63,7 +64,7 @@ class KnownParametersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"versionid, 1", "versionId, ''", "partNumber, 1"})
+    @CsvSource({"versionid, 1", "versionId, ''", "partNumber, 1", "x-amz-version-id, 1"})
     void s3_refuses_it(String name, String value) {
         assertThatThrownBy(() -> s3.client().deleteObject(request -> request.bucket("all").key("file")
                 .overrideConfiguration(more -> more.putRawQueryParameter(name, value))))

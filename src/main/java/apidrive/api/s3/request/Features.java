@@ -32,8 +32,9 @@ public final class Features {
     private static final Pattern MISSING_HEADERS = Pattern.compile("x-amz-(grant-|object-lock-|website-|write-offset-"
             + "|checksum-(?!algorithm|mode|type|crc32|crc64nvme|sha1|sha256))");
     /** What SDKs add to any request: the name of the operation, signatures, and the headers of a presigned URL. */
-    private static final Pattern OF_CLIENTS = Pattern.compile("(?i)x-id|x-amz-.+|AWSAccessKeyId|Signature|Expires"
-            + "|cache-control|content-(type|md5|length|disposition|encoding|language)");
+    private static final Pattern OF_CLIENTS = Pattern.compile("(?i)x-id|x-amz-(?!version-id).+"
+            + "|AWSAccessKeyId|Signature|Expires|cache-control"
+            + "|content-(type|md5|length|disposition|encoding|language)");
     private static final Set<String> PRIVATE_ACLS =
             Set.of("private", "bucket-owner-read", "bucket-owner-full-control");
 
