@@ -20,7 +20,7 @@ const QUEUED = { state: 'queued', sent: 0, waiting: null, note: null };
 const MESSAGES = {
   401: 'You are signed out. Sign in, then upload it again.',
   403: 'You may not add files to this folder.',
-  507: 'There is not enough room. Delete files and empty the trash, or ask for more room.',
+  507: 'There is not enough room. Delete files, or ask for more room.',
 };
 
 const failed = (failure) => ({ state: 'failed', note: MESSAGES[failure.status] ?? sentence(failure.message) });
