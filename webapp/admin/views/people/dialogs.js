@@ -53,8 +53,9 @@ export async function edit(account, accounts, tools) {
     dialog.close();
     tools.attempt(() => action(account, tools));
   };
-  const outside = space.Outside > 0 && button('Delete what is stored elsewhere', instead(removeOutside), 'quiet');
-  dialog.show(usage(space, outside), form([
+  const outside = space.Outside > 0 && button('Delete what is stored elsewhere', instead(removeOutside),
+    'quiet danger');
+  dialog.show(usage(space), form([
     el('div', { class: 'columns' }, displayNameField(account.DisplayName), field('Storage limit in GB', {
       name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
       value: space.Quota === null ? null : space.Quota / GB,
@@ -63,6 +64,7 @@ export async function edit(account, accounts, tools) {
       administratorOption({ checked: account.IsAdministrator, disabled }),
       option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
         'Cannot sign in. The files stay.')),
+    outside && el('p', {}, outside),
   ], [
     !disabled && button('Delete', instead(remove), 'quiet danger first'),
     !account.IsGroup && !account.IsDisabled && button(account.HasPassword ? 'Reset password' : 'Invite again',
