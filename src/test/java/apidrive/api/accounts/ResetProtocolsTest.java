@@ -33,6 +33,8 @@ import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.JoinToken;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.key.JoinRequest;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
@@ -110,6 +112,24 @@ class ResetProtocolsTest {
                 assertThat(finish(download.getValue())).as(download.getKey()).isLessThan(LARGE);
             }
             assertThat(finish(honest)).isGreaterThan(LARGE);
+        }
+    }
+
+    @Test
+    void a_batch_that_began_before_the_reset_is_refused() throws IOException {
+        String token = credential(invite(admin, "cy"), "token");
+        byte[] body = Format.BSON.write(new Document().with("Data", new byte[1]));
+        try (Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort())) {
+            socket.getOutputStream().write(("POST /api/drive/batch/store HTTP/1.1\r\nHost: localhost\r\n"
+                    + "Authorization: Bearer " + token + "\r\nContent-Type: application/bson\r\nContent-Length: "
+                    + body.length + "\r\nExpect: 100-continue\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
+            assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).endsWith(" 100");
+
+            reset("cy");
+            stranger.bearer(token).get(FILES + "cy/").is(401);  // otherwise the node notices it within five seconds
+            socket.getOutputStream().write(body);
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).contains("HTTP/1.1 401");
         }
     }
 
