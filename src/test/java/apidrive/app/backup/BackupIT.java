@@ -219,6 +219,8 @@ class BackupIT {
                     .as("%s", output).isTrue();
             assertExported(space, folder.resolve(space));
         }
+        assertThat(folder.resolve("ben/in-pieces")).isExecutable();
+        assertThat(Files.getLastModifiedTime(folder.resolve("ben/in-pieces"))).hasToString("2011-01-01T00:00:00Z");
     }
 
     private static void storeOfEveryKind(TestClient admin) {
@@ -241,7 +243,8 @@ class BackupIT {
                     .header("Location");
         }
         TestClient ben = TestAccounts.invite(admin, "ben");
-        ben.put(FILES + "ben/in-pieces", CURRENT.get("ben/in-pieces")).is(201);
+        ben.put(FILES + "ben/in-pieces", CURRENT.get("ben/in-pieces"), "Apidrive-Executable", "true",
+                "Apidrive-Modified-At", "2011-01-01T00:00:00Z").is(201);
         TestFiles.share(ben, "ben/in-pieces", "With", "ada");
         moveToPieces(admin, ben);
     }
