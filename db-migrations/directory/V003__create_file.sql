@@ -17,6 +17,7 @@ CREATE TABLE directory.space (
     peak           bigint,
     peak_until     timestamptz,
     history_cut_at timestamptz,
+    history_since  timestamptz,
     copies         integer          CHECK (copies BETWEEN 1 AND 8),
     compresses     boolean          NOT NULL DEFAULT false,
     earlier_copies integer[]        NOT NULL DEFAULT '{}',
@@ -41,6 +42,7 @@ COMMENT ON COLUMN directory.space.peak IS
     'For the budget of the history: the largest recent size in bytes, or the stored bytes when the quota was set';
 COMMENT ON COLUMN directory.space.peak_until IS 'When peak no longer applies';
 COMMENT ON COLUMN directory.space.history_cut_at IS 'When history was last removed for lack of room; null: never';
+COMMENT ON COLUMN directory.space.history_since IS 'The tree of earlier moments is no longer known; null: it is';
 COMMENT ON COLUMN directory.space.created_at IS 'When the space was created';
 COMMENT ON COLUMN directory.space.account IS 'Account or group that owns this private space; null: a public space';
 COMMENT ON COLUMN directory.space.copies IS 'Copies of new files, unless the client overrides it; null: the default';
@@ -82,6 +84,7 @@ CREATE TABLE directory.entry (
     stored_at   timestamptz      NOT NULL,
     created_at  timestamptz      NOT NULL DEFAULT now(),
     moved_at    timestamptz,
+    placed_at   timestamptz,
     attributes  json,
     is_explicit boolean          NOT NULL DEFAULT false,
     versioning  text             CHECK (versioning IN ('ENABLED', 'SUSPENDED')),
@@ -113,12 +116,38 @@ COMMENT ON COLUMN directory.entry.stored_at IS 'When the file was last written, 
 COMMENT ON COLUMN directory.entry.created_at IS 'When the file or folder was created';
 COMMENT ON COLUMN directory.entry.moved_at IS
     'When the entry was last moved to another folder, to the trash or back; null: never';
+COMMENT ON COLUMN directory.entry.placed_at IS
+    'Since when the entry has this parent and key, by the clock of a node; null: since created_at';
 COMMENT ON COLUMN directory.entry.attributes IS 'JSON object that a client saved, valid for all versions; null: none';
 COMMENT ON COLUMN directory.entry.is_explicit IS
     'Whether a client asked for this folder; false: a file, or a folder that was created as a part of a longer path';
 COMMENT ON COLUMN directory.entry.versioning IS 'S3 versioning state, if this folder is a bucket; null: never set';
 COMMENT ON COLUMN directory.entry.is_from_s3 IS 'Whether this folder was created as a bucket through S3';
 COMMENT ON COLUMN directory.entry.lower_key IS 'The key with its ASCII letters in lower case; a search scans it';
+
+-- No foreign key leads to `entry`: a rewind creates a deleted folder again, and names the files that it cannot restore.
+CREATE TABLE directory.place (
+    space  integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
+    entry  bigint           NOT NULL,
+    parent bigint           NOT NULL,
+    key    text COLLATE "C" NOT NULL,
+    since  timestamptz      NOT NULL,
+    until  timestamptz      NOT NULL CHECK (until > since),
+    PRIMARY KEY (entry, space, since)
+);
+
+-- Lists a folder as it was. It does not begin with `space`, for the reason given at entry_by_parent.
+CREATE INDEX place_by_parent ON directory.place (parent, space, key);
+-- Finds the places whose time in the history has ended.
+CREATE INDEX place_by_end ON directory.place (space, until);
+
+COMMENT ON TABLE directory.place IS 'One row per place that a private file or folder has left, by a move or deletion';
+COMMENT ON COLUMN directory.place.space IS 'Space that contained the entry';
+COMMENT ON COLUMN directory.place.entry IS 'Number of the entry, which may have been deleted';
+COMMENT ON COLUMN directory.place.parent IS 'Folder that contained the entry';
+COMMENT ON COLUMN directory.place.key IS 'Name of the entry in that folder';
+COMMENT ON COLUMN directory.place.since IS 'When the entry came there';
+COMMENT ON COLUMN directory.place.until IS 'When the entry left; the row stays for the history_days of the space';
 
 CREATE TABLE directory.tag (
     space integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,

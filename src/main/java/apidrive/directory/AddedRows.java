@@ -85,6 +85,13 @@ public final class AddedRows {
         return logBytes;
     }
 
+    /** Counts the row for the place that an entry leaves. A public space keeps none. */
+    void addPlace(FilePath path) {
+        if (!path.isPublic()) {
+            add(1);
+        }
+    }
+
     void addName(String key) {
         bytes += (long) RowUsage.NAME_COPIES * length(key);
     }

@@ -120,13 +120,14 @@ public final class Change {
     public void delete(int space, long file) throws SQLException {
         addUsed(-Quota.usedBy(connection, space, file));
         count(FileRows.deleteAll(connection, space, List.of(file), releaseAt));
-        EntryRows.delete(connection, space, List.of(file));
+        EntryRows.delete(connection, space, List.of(file), now);
     }
 
     /** Moves an entry into a folder, and counts its new key. Fails if the folder has an entry with this key. */
     void move(long entry, Found folder, String key) throws SQLException {
-        EntryRows.move(connection, folder.space(), entry, folder.last(), key).ifPresent(ownersOfMoved::add);
+        EntryRows.move(connection, folder.space(), entry, folder.last(), key, now).ifPresent(ownersOfMoved::add);
         rows.addName(key);
+        rows.addPlace(folder.path());
     }
 
     /** The owners of the public entries that this transaction has moved or restored. They pay for the new names. */
@@ -140,7 +141,7 @@ public final class Change {
         if (nameless.isPresent()) {
             delete(space, nameless.get());
         }
-        EntryRows.delete(connection, space, List.of(folder));
+        EntryRows.delete(connection, space, List.of(folder), now);
     }
 
     /** Moves a locked entry to the trash, for as long as its space keeps history. */
@@ -155,10 +156,11 @@ public final class Change {
         }
         long trash = Sql.first(connection, TRASH_FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
         EntryRows.move(connection, target.space(), target.entry(), trash,
-                target.entry() + (target.path().isFolder() ? "/" : ""));
+                target.entry() + (target.path().isFolder() ? "/" : ""), now);
         Sql.run(connection, INSERT_TRASH, target.entry(), target.path().toString(), endsAt,
                 caller.ownerId(target.path()), now, target.space());
         rows.add(1, target.path().toString());
+        rows.addPlace(target.path());
     }
 
     /**
@@ -169,7 +171,7 @@ public final class Change {
         addUsed(-Quota.usedBy(connection, space, file));
         count(FileRows.deleteOne(connection, space, file, version, releaseAt));
         if (!EntryRows.setNewestVersion(connection, space, file)) {
-            EntryRows.delete(connection, space, List.of(file));
+            EntryRows.delete(connection, space, List.of(file), now);
             return false;
         }
         addUsed(Quota.usedBy(connection, space, file));

@@ -11,6 +11,7 @@ import java.util.UUID;
 
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
+import apidrive.directory.history.Places;
 
 /** Reads and changes rows of {@code entry}. The calling method owns the transaction. */
 public final class EntryRows {
@@ -56,10 +57,15 @@ public final class EntryRows {
             UPDATE directory.entry SET version = newest.version, stored_at = newest.stored_at
               FROM newest WHERE entry.space = newest.space AND entry.entry = newest.entry""";
     private static final String MOVE = """
+            WITH leaving AS (SELECT * FROM directory.entry WHERE space = ? AND entry = ?), saved AS (%s)
             UPDATE directory.entry
-               SET moved_at = CASE WHEN parent = ? THEN moved_at ELSE now() END, parent = ?, key = ?
-             WHERE space = ? AND entry = ? RETURNING owner""";
-    private static final String DELETE = "DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?)";
+               SET moved_at = CASE WHEN parent = ? THEN moved_at ELSE now() END, parent = ?, key = ?,
+                   placed_at = GREATEST(?::timestamptz, placed_at, created_at)
+             WHERE space = ? AND entry = ? RETURNING owner""".formatted(Places.SAVE);
+    private static final String DELETE = """
+            WITH leaving AS (DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?) RETURNING *),
+            saved AS (%s)
+            SELECT entry FROM leaving""".formatted(Places.SAVE);
     private static final String SET_EXPLICIT =
             "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ? AND is_explicit <> ?";
     private static final String CHILD = """
@@ -127,14 +133,15 @@ public final class EntryRows {
     }
 
     /** After versions were deleted: makes the newest of each file current, and deletes the files that have none. */
-    public static void repairAfterDeletion(Connection connection, int space, Set<Long> files) throws SQLException {
+    public static void repairAfterDeletion(Connection connection, int space, Set<Long> files, Instant now)
+            throws SQLException {
         List<Long> withoutVersions = new ArrayList<>();
         for (long file : files) {
             if (!setNewestVersion(connection, space, file)) {
                 withoutVersions.add(file);
             }
         }
-        delete(connection, space, withoutVersions);
+        delete(connection, space, withoutVersions, now);
     }
 
     /**
@@ -150,15 +157,15 @@ public final class EntryRows {
      * Moves an entry with everything in it, and returns its owner; empty in a private space. Fails if the folder has
      * an entry with this key.
      */
-    static Optional<Owner> move(Connection connection, int space, long entry, long parent, String key)
+    static Optional<Owner> move(Connection connection, int space, long entry, long parent, String key, Instant now)
             throws SQLException {
-        return Sql.first(connection, MOVE, row -> Optional.ofNullable(row.getString(1)), parent, parent, key, space,
-                entry).flatMap(id -> id.map(Owner::of));
+        return Sql.first(connection, MOVE, row -> Optional.ofNullable(row.getString(1)), space, entry, now, parent,
+                parent, key, now, space, entry).flatMap(id -> id.map(Owner::of));
     }
 
     /** Deletes files and empty folders. */
-    public static void delete(Connection connection, int space, List<Long> entries) throws SQLException {
-        Sql.run(connection, DELETE, space, connection.createArrayOf("bigint", entries.toArray()));
+    public static void delete(Connection connection, int space, List<Long> entries, Instant now) throws SQLException {
+        Sql.rows(connection, DELETE, row -> row, space, connection.createArrayOf("bigint", entries.toArray()), now);
     }
 
     /** Whether a folder contains nothing but, possibly, an empty {@linkplain FilePath#asFile nameless file}. */

@@ -10,11 +10,12 @@ import java.util.List;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.history.Places;
 import apidrive.directory.history.Quota;
 
 /**
  * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step
- * deletes at most 1,000 files and folders of one space or owner. Once an hour it also deletes old rows from the log.
+ * deletes at most 1,000 files and folders of one space or owner. Once an hour it also deletes old places and log rows.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
@@ -63,6 +64,7 @@ public final class TrashCleanupJob implements Job {
         if (!now.isBefore(logCleanedAt.plus(LOG_INTERVAL))) {
             logCleanedAt = now;  // first, so that a failure does not hold up the trash
             database.run(connection -> ChangeTable.deleteOld(connection, now));
+            database.run(connection -> Places.deleteExpired(connection, now));
         }
         return turns.runNext(now) ? PAUSE : IDLE;
     }
@@ -77,7 +79,7 @@ public final class TrashCleanupJob implements Job {
             return Quota.Growth.ofStored(-older.bytes());
         }
         long freed = older.bytes() + FileRows.deleteAll(connection, space, entries, releaseAt).bytes();
-        EntryRows.delete(connection, space, entries);
+        EntryRows.delete(connection, space, entries, now);
         return Quota.Growth.ofStored(-freed);
     }
 

@@ -351,7 +351,7 @@ class DirectoryTest {
         CompletableFuture<Void> other = directory.change(Action.WRITE, file("one"), CALLER, change -> {
             Change.Target one = change.target(file("one"));
             FileRows.deleteAll(change.connection(), one.space(), List.of(one.entry()), NOON);
-            EntryRows.delete(change.connection(), one.space(), List.of(one.entry()));
+            EntryRows.delete(change.connection(), one.space(), List.of(one.entry()), change.now());
             CompletableFuture<Void> begun = CompletableFuture.runAsync(() ->
                     directory.delete(file("two"), CALLER, Precondition.NONE, false));
             begun.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();  // it waits for this transaction

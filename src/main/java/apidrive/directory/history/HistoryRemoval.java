@@ -68,7 +68,7 @@ record HistoryRemoval(Duration restoreWindow) {
                 }
             }, space, version.entry(), version.number(), version.content(), version.item(), version.deletedAt());
         }
-        EntryRows.repairAfterDeletion(connection, space, trashedFiles);
+        EntryRows.repairAfterDeletion(connection, space, trashedFiles, now);
         Quota.Growth growth = release(connection, space, contents, now);
         if (!contents.isEmpty()) {
             Sql.run(connection, NOTE_CUT, now, space);

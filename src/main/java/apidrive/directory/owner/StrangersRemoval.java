@@ -100,7 +100,7 @@ public final class StrangersRemoval {
                     || Sql.run(connection, PASS_ON_TRASH, owned) > 0;
         }
         change.addStored(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
-        EntryRows.repairAfterDeletion(connection, space, files);
+        EntryRows.repairAfterDeletion(connection, space, files, change.now());
         return true;
     }
 

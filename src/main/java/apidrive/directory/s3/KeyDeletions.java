@@ -13,6 +13,7 @@ import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
 import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
@@ -36,8 +37,8 @@ public final class KeyDeletions {
      * Keeps a folder that a client has created, shared or annotated, that was once a bucket with versioning, or to
      * which a credential is limited.
      */
-    private static final String DELETE_UNUSED_FOLDER = """
-            DELETE FROM directory.entry AS folder
+    private static final String IS_UNUSED_FOLDER = """
+            SELECT FROM directory.entry AS folder
              WHERE space = ? AND entry = ? AND NOT is_explicit AND attributes IS NULL AND versioning IS NULL
                AND NOT EXISTS (SELECT FROM directory.entry WHERE space = folder.space AND parent = folder.entry)
                AND NOT EXISTS (SELECT FROM directory.right WHERE space = folder.space AND entry = folder.entry)
@@ -95,7 +96,7 @@ public final class KeyDeletions {
         } else {
             deleteVersion(change, key, history, item.get());
         }
-        deleteUnusedFolders(change.connection(), found);
+        deleteUnusedFolders(change, found);
         change.rows().addDeletion(found.path());
         change.log(found.space(), Action.DELETE, found.path().toString());
         return marker;
@@ -143,15 +144,17 @@ public final class KeyDeletions {
     }
 
     /** Keeps all folders of a key if one of them has a WebDAV lock. */
-    private static void deleteUnusedFolders(Connection connection, Found file) throws SQLException {
+    private static void deleteUnusedFolders(Change change, Found file) throws SQLException {
+        Connection connection = change.connection();
         List<Long> belowBucket = file.entries().subList(2, file.entries().size() - (file.exists() ? 1 : 0));
         if (belowBucket.isEmpty() || !LockRows.around(connection, file.space(), file.path()).isEmpty()) {
             return;
         }
         for (int i = belowBucket.size() - 1; i >= 0; i--) {
-            if (Sql.run(connection, DELETE_UNUSED_FOLDER, file.space(), belowBucket.get(i)) == 0) {
+            if (Sql.first(connection, IS_UNUSED_FOLDER, row -> true, file.space(), belowBucket.get(i)).isEmpty()) {
                 return;
             }
+            EntryRows.delete(connection, file.space(), List.of(belowBucket.get(i)), change.now());
         }
     }
 }

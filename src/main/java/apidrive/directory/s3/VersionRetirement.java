@@ -86,7 +86,7 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
         Sql.run(connection, RETIRE, change.now(), space, file, number);
         if (other.get() < number) {  // the current version always has the highest number
             Sql.run(connection, RENUMBER, number + 1, space, file, other.get());
-            EntryRows.repairAfterDeletion(connection, space, Set.of(file));
+            EntryRows.repairAfterDeletion(connection, space, Set.of(file), change.now());
         }
     }
 

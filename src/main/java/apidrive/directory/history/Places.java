@@ -1,0 +1,40 @@
+package apidrive.directory.history;
+
+import apidrive.common.sql.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+
+/**
+ * The earlier places of files and folders in private spaces. A place is a folder and a name in it. Each statement that
+ * moves or deletes an entry saves the place that it leaves, so the tree of any earlier moment can be read from
+ * {@code entry} and {@code place}. The calling method owns the transaction.
+ */
+public final class Places {
+    /**
+     * Saves the places of the rows of {@code entry} that the statement has in its table {@code leaving}. The parameter
+     * is the time of the change. Such a statement also sets {@code placed_at} of the entries that stay, to at least its
+     * old value, so the times of one entry never overlap, whatever the clocks of the nodes say.
+     */
+    public static final String SAVE = """
+            INSERT INTO directory.place (space, entry, parent, key, since, until)
+            SELECT space, entry, parent, key, COALESCE(placed_at, leaving.created_at), now
+              FROM leaving JOIN directory.space USING (space), (SELECT ?::timestamptz) AS given (now)
+             WHERE account IS NOT NULL AND COALESCE(placed_at, leaving.created_at) < now""";
+    private static final String DELETE_EXPIRED = """
+            WITH expired AS (
+                DELETE FROM directory.place USING directory.space
+                 WHERE place.space = space.space AND until <= ?::timestamptz - make_interval(days => history_days)
+                RETURNING place.space, until)
+            UPDATE directory.space SET history_since = GREATEST(history_since, until)
+              FROM (SELECT space, max(until) AS until FROM expired GROUP BY space) AS last
+             WHERE space.space = last.space""";
+
+    private Places() {
+    }
+
+    /** Deletes the places that were left before the history of their space begins. */
+    public static void deleteExpired(Connection connection, Instant now) throws SQLException {
+        Sql.run(connection, DELETE_EXPIRED, now);
+    }
+}
