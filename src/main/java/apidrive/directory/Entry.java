@@ -8,11 +8,12 @@ import apidrive.common.sql.PageLimit;
 /**
  * A file or folder in a listing.
  *
+ * @param id      the number of its entry; 0 for a common prefix in S3
  * @param name    path relative to the folder that is listed, without a slash at the end; in S3, the key
  * @param version the current version of a file, without {@linkplain FileRows#LISTED_COLUMNS metadata}; empty for a
  *                folder
  */
-public record Entry(String name, Instant storedAt, Optional<FileVersion> version) {
+public record Entry(long id, String name, Instant storedAt, Optional<FileVersion> version) {
     public boolean isFolder() {
         return version.isEmpty();
     }

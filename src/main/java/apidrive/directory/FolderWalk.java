@@ -26,7 +26,7 @@ final class FolderWalk {
     /** A recursive listing keeps the entries that it has read ahead in memory for each level. */
     private static final int READ_AHEAD_BYTES = 64 << 10;
 
-    private record Child(long entry, String key, Entry listed) {
+    private record Child(String key, Entry listed) {
     }
 
     private final Connection connection;
@@ -68,7 +68,7 @@ final class FolderWalk {
                     return;
                 }
                 if (isRecursive && child.listed().isFolder()) {
-                    read(child.entry(), above + child.key(), "", List.of());
+                    read(child.listed().id(), above + child.key(), "", List.of());
                 }
             }
             next = children.continuesAfter().map(Child::key);
@@ -83,7 +83,7 @@ final class FolderWalk {
             String key = row.getString(2);
             boolean isFolder = key.endsWith("/");
             String name = isFolder ? key.substring(0, key.length() - 1) : key;
-            return new Child(row.getLong(1), key, new Entry(above + name, Instants.instant(row, 3),
+            return new Child(key, new Entry(row.getLong(1), above + name, Instants.instant(row, 3),
                     isFolder ? Optional.empty() : Optional.of(FileRows.version(row, name))));
         }, space, folder, after, prefix, upperBound(prefix), children.wanted());
     }

@@ -68,7 +68,17 @@ public final class Listing {
 
     /** Returns the caller's rights to a file or folder that the caller may see. */
     public Rights rights(FilePath path, Caller caller) {
-        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).rights();
+        return find(path, caller).rights();
+    }
+
+    /** Finds a file or folder that the caller may see. */
+    public Found find(FilePath path, Caller caller) {
+        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller));
+    }
+
+    /** Returns the path of the file or folder with this {@linkplain Entry#id id}, at or below {@code within}. */
+    public FilePath path(FilePath within, long id, Caller caller) {
+        return database.inSnapshot(connection -> PathLookup.pathOf(connection, within, id, caller));
     }
 
     /** Whether any account was reset within this time, and the caller may no longer read at this path. */

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.right.Caller;
@@ -28,6 +29,20 @@ public final class PathLookup {
                                 ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)
                AND (ends_at IS NULL OR ends_at > now())
              ORDER BY depth""";
+    /** Adds the path of each {@code entry}, and leaves out the entries in the trash. */
+    public static final String WITH_PATH = """
+            JOIN LATERAL (
+                WITH RECURSIVE up (parent, key, path) AS (
+                    SELECT entry.parent, entry.key, '' COLLATE "C"
+                     UNION ALL
+                    SELECT above.parent, above.key, up.key || up.path
+                      FROM up, LATERAL (SELECT parent, key FROM directory.entry AS folder
+                                         WHERE folder.space = entry.space AND folder.entry = up.parent
+                                         LIMIT 1) AS above)
+                SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place ON true""";
+    private static final String PATH = """
+            SELECT path FROM directory.space JOIN directory.entry USING (space) %s
+             WHERE name = ? AND entry = ?""".formatted(WITH_PATH);
 
     /**
      * The existing entries along a path.
@@ -97,6 +112,19 @@ public final class PathLookup {
             throw notFound(path);
         }
         return found;
+    }
+
+    /**
+     * Returns the path of the entry with this number, which is {@code within} or below it. Throws FILE_NOT_FOUND,
+     * also if it is in the trash or the caller may not see it.
+     */
+    static FilePath pathOf(Connection connection, FilePath within, long id, Caller caller) throws SQLException {
+        Optional<FilePath> path = Sql.first(connection, PATH, row -> FilePath.parse(within.space(), row.getString(1)),
+                within.space(), id).filter(within::contains);
+        if (path.isEmpty() || !find(connection, path.get(), caller).isVisible()) {
+            throw FILE_NOT_FOUND.because("there is no file or folder with this id");
+        }
+        return path.get();
     }
 
     public static RuntimeException notFound(FilePath path) {

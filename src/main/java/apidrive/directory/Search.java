@@ -50,7 +50,7 @@ public final class Search {
      * would run the slow regular expression before LIKE.
      */
     private static final String MATCHES = """
-            SELECT path, found.stored_at, current.*
+            SELECT path, found.stored_at, found.entry, current.*
               FROM (SELECT named.*, path
                       FROM (SELECT space, entry, parent, key, version, stored_at FROM %s
                              WHERE space = ? AND parent IS NOT NULL
@@ -186,7 +186,7 @@ public final class Search {
 
     private static Match match(String space, ResultSet row) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(1));
-        return new Match(path, new Entry(path.name(), Instants.instant(row, 2),
+        return new Match(path, new Entry(row.getLong(3), path.name(), Instants.instant(row, 2),
                 path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name()))));
     }
 

@@ -29,7 +29,7 @@ public final class FileDocuments {
     public static Document entry(Entry entry) {
         return entry.version().map(version -> file(entry.name(), version))
                 .orElseGet(() -> new Document().with("Name", entry.name())
-                .with("Kind", "folder").with("ModifiedAt", entry.modifiedAt()));
+                .with("Kind", "folder").with("ModifiedAt", entry.modifiedAt())).with("Id", Long.toString(entry.id()));
     }
 
     static Document file(String name, FileVersion version) {

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
@@ -45,9 +46,9 @@ final class FileRequest {
         return query.containsKey(parameter);
     }
 
-    /** Throws MALFORMED if the request changes something, and has another parameter than these. */
+    /** Throws MALFORMED if the request changes something, and has another parameter than these and {@code id}. */
     void allowOnly(String... parameters) {
-        KnownParameters.require(http, parameters);
+        KnownParameters.require(http, Stream.concat(Stream.of(parameters), Stream.of("id")).toArray(String[]::new));
     }
 
     /** Reads a flag, which needs no value. Throws MALFORMED, so that {@code recursive=no} does not mean yes. */

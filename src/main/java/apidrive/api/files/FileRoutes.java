@@ -51,6 +51,15 @@ public abstract class FileRoutes implements Handler {
         this.parts = parts;
     }
 
+    /**
+     * Applies the parameter {@code id}, which names a file or folder anywhere below the request's path. It serves
+     * where a web server refuses the characters or the length of a path.
+     */
+    final FileRequest resolveId(FileRequest request, Drive drive) {
+        return !request.has("id") ? request : new FileRequest(request.http(),
+                parts.listing().path(request.path(), request.number("id"), drive.caller()));
+    }
+
     /** Answers with a page of a folder. */
     final Answer list(FileRequest request, Drive drive) {
         // First, so that the thread holds no page while it waits for a connection.

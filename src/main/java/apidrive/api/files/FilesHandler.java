@@ -16,6 +16,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
+import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
@@ -28,7 +29,7 @@ import apidrive.http.FileUrl;
 import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Serves files and folders by their paths. */
+/** Serves files and folders by their paths or ids. */
 public final class FilesHandler extends FileRoutes {
     public FilesHandler(Parts parts) {
         super(parts);
@@ -42,8 +43,8 @@ public final class FilesHandler extends FileRoutes {
     /** Handles a request. A client that sends no secret is given one, so that it can change its public files later. */
     @Override
     public Answer answer(HttpServletRequest http) throws IOException {
-        FileRequest request = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
-        boolean isPublic = request.path().isPublic();
+        FileRequest sent = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
+        boolean isPublic = sent.path().isPublic();
         if (isPublic) {
             parts.authenticator().requireSignInUnlessPublic(http);
         }
@@ -51,6 +52,7 @@ public final class FilesHandler extends FileRoutes {
         Drive drive = parts.drives().of(parts.authenticator().caller(http, Optional.of(secret)), http);
         String shownSecret = drive.caller().account().isEmpty() ? secret : null;
         try {
+            FileRequest request = resolveId(sent, drive);
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
                 case "POST" -> change(request, drive, shownSecret);
@@ -80,9 +82,10 @@ public final class FilesHandler extends FileRoutes {
         }
         if (request.isSet("info")) {
             FileVersion version = parts.listing().open(path, drive.caller(), request.version());
-            return request.answer(FileDocuments.info(path, version)
+            Found found = parts.listing().find(path, drive.caller());
+            return request.answer(FileDocuments.info(path, version).with("Id", Long.toString(found.last()))
                     .with("ModifiedBy", parts.listing().author(path, drive.caller(), version).orElse(null))
-                    .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
+                    .with("Rights", found.rights().texts()));
         }
         OpenFile file = drive.open(path, request.version());
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);

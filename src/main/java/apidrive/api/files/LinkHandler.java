@@ -64,15 +64,13 @@ public final class LinkHandler extends FileRoutes {
         if (!shared.isFolder() && !inLink.isTop()) {
             throw notFound(inLink);
         }
-        if (shared.isFolder() && inLink.isTop() && http.getMethod().equals("DELETE")) {
-            throw FORBIDDEN.because("a link cannot delete the shared folder itself");
-        }
-        FileRequest request = new FileRequest(http, shared.resolve(inLink.toString()));
+        FileRequest sent = new FileRequest(http, shared.resolve(inLink.toString()));
         Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http)), http);
         try {
+            FileRequest request = resolveId(sent, drive);
             return asPrivate(switch (http.getMethod()) {
                 case "PUT" -> put(request, drive);
-                case "DELETE" -> delete(request, drive);
+                case "DELETE" -> delete(request, shared, drive);
                 default -> request.has("info") ? request.answer(info(link, request.path(), drive))
                         : get(request, link, drive);
             }).with("Referrer-Policy", "no-referrer").with("X-Robots-Tag", "noindex");
@@ -178,7 +176,10 @@ public final class LinkHandler extends FileRoutes {
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version()));
     }
 
-    private Answer delete(FileRequest request, Drive drive) {
+    private Answer delete(FileRequest request, FilePath shared, Drive drive) {
+        if (shared.isFolder() && request.path().equals(shared)) {
+            throw FORBIDDEN.because("a link cannot delete the shared folder itself");
+        }
         request.allowOnly("recursive");  // a link always moves the whole folder to the trash
         drive.moveToTrash(request.path(), request.condition());
         return Answer.of(204);

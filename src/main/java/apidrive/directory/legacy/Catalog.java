@@ -39,20 +39,9 @@ public final class Catalog {
     /** Each answer about a file lists its versions, so these pages are small. */
     private static final PageLimit VERSIONS_PAGE = new PageLimit(100, PageLimit.STREAMED.bytes());
     private static final int PARSED_JSON_FACTOR = 24;  // "{}," becomes objects of 72 bytes
-    /** Adds the path of each {@code entry}, and leaves out the entries in the trash. */
-    private static final String WITH_PATH = """
-            JOIN LATERAL (
-                WITH RECURSIVE up (parent, key, path) AS (
-                    SELECT entry.parent, entry.key, '' COLLATE "C"
-                     UNION ALL
-                    SELECT above.parent, above.key, up.key || up.path
-                      FROM up, LATERAL (SELECT parent, key FROM directory.entry AS folder
-                                         WHERE folder.space = entry.space AND folder.entry = up.parent
-                                         LIMIT 1) AS above)
-                SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place ON true""";
     private static final String PATH = """
             SELECT name, path FROM directory.space JOIN directory.entry USING (space) %s
-             WHERE space = ? AND entry = ?""".formatted(WITH_PATH);
+             WHERE space = ? AND entry = ?""".formatted(PathLookup.WITH_PATH);
     /** One row for each entry. The placeholders are a query for entries with their relative paths, and an order. */
     private static final String DETAILS = """
             SELECT chosen.entry, path, created_at, COALESCE(attributes::text, '{}') AS attributes,
@@ -91,7 +80,7 @@ public final class Catalog {
     private static final String TAGGED = DETAILS.formatted("""
             SELECT entry.*, path FROM directory.entry_tag JOIN directory.entry USING (space, entry) %s
              WHERE space = ? AND tag = ? AND (version IS NULL) = ? AND entry > ?
-             ORDER BY entry LIMIT ?""".formatted(WITH_PATH), FileRows.LISTED_COLUMNS, "chosen.entry");
+             ORDER BY entry LIMIT ?""".formatted(PathLookup.WITH_PATH), FileRows.LISTED_COLUMNS, "chosen.entry");
     private static final String OLDER_VERSIONS = """
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version > ? AND version < ? AND %s

@@ -23,7 +23,7 @@ import apidrive.directory.right.Right;
 /** Creates, lists and deletes S3 buckets. Methods throw BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Buckets {
     private static final String PAGE = """
-            SELECT left(key, -1), created_at FROM directory.entry
+            SELECT entry, left(key, -1), created_at FROM directory.entry
              WHERE space = ? AND parent = ? AND right(key, 1) = '/' AND entry = COALESCE(?::bigint, entry)
                AND key > ? AND starts_with(key, ?)
              ORDER BY key LIMIT ?""";
@@ -51,8 +51,8 @@ public final class Buckets {
                     caller.limit().path().orElse(FilePath.parse(space, "")), caller);
             Long only = start.path().isTop() ? null : start.entries().get(1);
             PageBuilder<Entry> page = new PageBuilder<>(PageLimit.STREAMED, Entry::textBytes);
-            return page.read(connection, PAGE, row -> new Entry(row.getString(1), Instants.instant(row, 2),
-                    Optional.empty()), start.space(), start.entries().get(0), only,
+            return page.read(connection, PAGE, row -> new Entry(row.getLong(1), row.getString(2),
+                    Instants.instant(row, 3), Optional.empty()), start.space(), start.entries().get(0), only,
                     last.map(Entry::path).orElse(after), prefix, page.wanted());
         }));
     }

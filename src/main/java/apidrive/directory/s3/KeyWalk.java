@@ -75,13 +75,9 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
              WHERE space = ? AND bucket = ? AND key >= ? AND key < ? AND %s
              ORDER BY key LIMIT 1""".formatted(KeyHistory.IS_KEPT);
 
-    /** A key or common prefix, and the number of the key's entry. */
-    record Row(Entry listed, long entry) {
-    }
-
     /** Returns the keys that have an object now, and their common prefixes, in order. */
-    Page<Row> current() throws SQLException {
-        PageBuilder<Row> page = new PageBuilder<>(PageLimit.ofAnswer(query.limit()), row -> row.listed().textBytes());
+    Page<Entry> current() throws SQLException {
+        PageBuilder<Entry> page = new PageBuilder<>(PageLimit.ofAnswer(query.limit()), Entry::textBytes);
         Optional<String> lowest = Optional.of(query.lowestAfter(query.after()));
         while (lowest.isPresent() && !page.isComplete()) {
             lowest = walk(lowest.get(), page);
@@ -105,15 +101,15 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
             last = query.commonPrefix(key.get()).orElse(key.get());
             names.put(last, KeyHistory.NO_ENTRY);
         }
-        Page<Row> current = current();
-        current.items().forEach(row -> names.put(row.listed().name(), row.entry()));
+        Page<Entry> current = current();
+        current.items().forEach(row -> names.put(row.name(), row.id()));
         // A deleted key beyond the end of that page would make the next page skip the current keys in between.
-        current.continuesAfter().ifPresent(end -> names.tailMap(end.listed().name(), false).clear());
+        current.continuesAfter().ifPresent(end -> names.tailMap(end.name(), false).clear());
         return new Page<>(List.copyOf(names.entrySet()), current.hasMore());
     }
 
     /** Adds keys to a page. Returns where to resume if the statement has used all its steps. */
-    private Optional<String> walk(String lowest, PageBuilder<Row> page) throws SQLException {
+    private Optional<String> walk(String lowest, PageBuilder<Entry> page) throws SQLException {
         Map<Integer, Long> folders = foldersAbove(lowest);
         AtomicReference<String> resumeAt = new AtomicReference<>();
         page.readPresent(connection, WALK, row -> {
@@ -141,10 +137,10 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
         return folders;
     }
 
-    private static Row row(ResultSet row) throws SQLException {
+    private static Entry row(ResultSet row) throws SQLException {
         String name = row.getString(1);
         Optional<FileVersion> file = row.getObject("file_version") == null ? Optional.empty()
                 : Optional.of(FileRows.version(row, name.substring(name.lastIndexOf('/') + 1)));
-        return new Row(new Entry(name, Instants.instant(row, 3), file), row.getLong(2));
+        return new Entry(row.getLong(2), name, Instants.instant(row, 3), file);
     }
 }

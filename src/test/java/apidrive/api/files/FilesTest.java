@@ -320,7 +320,7 @@ class FilesTest {
         return entries(page).stream().map(entry -> entry.text("Name").orElseThrow()).toList();
     }
 
-    private static List<Document> entries(Document page) {
+    static List<Document> entries(Document page) {
         return ((List<?>) page.get("Entries").orElseThrow()).stream().map(Document.class::cast).toList();
     }
 

@@ -149,6 +149,28 @@ class LinksTest {
     }
 
     @Test
+    void an_id_reaches_only_what_the_caller_may_see() {
+        ada.write(FILES + "ada/ids/shared/a", "inside");
+        ada.write(FILES + "ada/ids/secret", "outside");
+        String link = createLink(ada, "ada/ids/shared/", "Rights", List.of("read", "delete"));
+        List<String> ids = FilesTest.entries(ada.ok("GET", FILES + "ada/ids/?recursive")).stream()
+                .map(entry -> "?id=" + entry.text("Id").orElseThrow()).toList();  // secret, shared/, shared/a
+
+        assertThat("?id=" + ada.ok("GET", FILES + "ada/ids/secret?info").text("Id").orElseThrow())
+                .isEqualTo(ids.get(0));
+        assertThat(stranger.read(link + "/" + ids.get(2))).isEqualTo("inside");
+        assertThat(stranger.read(link + "/" + ids.get(0))).isEqualTo(stranger.read(link + "/?id=0"));
+        assertThat(stranger.status("DELETE", link + "/" + ids.get(1))).isEqualTo(403);
+        TestClient other = invite(admin, "guesser");
+        assertThat(other.read(FILES + "ada/" + ids.get(0))).isEqualTo(other.read(FILES + "ada/?id=0"));
+        assertThat(other.status("GET", FILES + "guesser/" + ids.get(0))).isEqualTo(404);
+        ada.ok("POST", FILES + "ada/" + ids.get(0) + "&move=ids/renamed");
+        assertThat(ada.read(FILES + "ada/" + ids.get(0))).isEqualTo("outside");
+        ada.ok("POST", FILES + "ada/" + ids.get(0) + "&trash");
+        assertThat(ada.status("GET", FILES + "ada/" + ids.get(0))).isEqualTo(404);
+    }
+
+    @Test
     void an_expired_or_deleted_link_looks_unknown_and_others_still_work() {
         ada.write(FILES + "ada/ending/a", "x");
         String ended = createLink(ada, "ada/ending/", "EndsAt", Instant.now().plusSeconds(600));
