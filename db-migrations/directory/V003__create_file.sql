@@ -383,30 +383,64 @@ COMMENT ON COLUMN directory.deleted_key.entry IS 'The file in the trash; null: t
 COMMENT ON COLUMN directory.deleted_key.marker IS 'Version id of the marker; null: a file, or suspended versioning';
 COMMENT ON COLUMN directory.deleted_key.deleted_at IS 'When the key was deleted';
 
+-- Transactions commit in another order than that of `number`, so readers follow `position`.
 CREATE TABLE directory.change (
-    space  integer     NOT NULL,
-    number bigint      NOT NULL GENERATED ALWAYS AS IDENTITY,
-    at     timestamptz NOT NULL,
-    actor  text        NOT NULL,
-    client cidr        NOT NULL,
-    action text        NOT NULL,
-    path   text        NOT NULL,
-    PRIMARY KEY (space, number)
-);
+    space       integer     NOT NULL,
+    position    bigint      NOT NULL DEFAULT 0,
+    number      bigint      NOT NULL GENERATED ALWAYS AS IDENTITY,
+    at          timestamptz NOT NULL,
+    logged_at   timestamptz NOT NULL DEFAULT now(),
+    actor       text        NOT NULL,
+    client      cidr        NOT NULL,
+    action      text        NOT NULL,
+    entry       bigint,
+    is_folder   boolean     NOT NULL DEFAULT false,
+    path        text        NOT NULL,
+    folders     bigint[]    NOT NULL DEFAULT '{}',
+    old_path    text,
+    old_folders bigint[],
+    detail      text,
+    files       bigint      NOT NULL DEFAULT 0,
+    PRIMARY KEY (space, position, number)
+) WITH (autovacuum_vacuum_scale_factor = 0.02);
 
 -- Rows are added in the order of time, so this small index finds the old ones.
 CREATE INDEX change_by_time ON directory.change USING brin (at);
+-- Finds the activity of a file.
+CREATE INDEX change_by_entry ON directory.change (entry, position) WHERE position > 0;
+-- Finds the spaces that have rows to fold.
+CREATE INDEX change_waiting ON directory.change (space) WHERE position = 0;
 
-COMMENT ON TABLE directory.change IS 'One row per change of a file or folder: the audit log of the directory';
+COMMENT ON TABLE directory.change IS 'One row per change of a file or folder: the log of changes';
 COMMENT ON COLUMN directory.change.space IS 'Space that was changed';
-COMMENT ON COLUMN directory.change.number IS 'Number of the change';
-COMMENT ON COLUMN directory.change.at IS 'When the change was made; the row stays for at most a year';
+COMMENT ON COLUMN directory.change.position IS 'Final order in the space, from 1 and without gaps; 0: not yet folded';
+COMMENT ON COLUMN directory.change.number IS 'Number of the change, in the order of inserting';
+COMMENT ON COLUMN directory.change.at IS 'When the change was made, by the clock of a node; the row stays for a year';
+COMMENT ON COLUMN directory.change.logged_at IS 'The same by the clock of the database, to compare it with shares';
 COMMENT ON COLUMN directory.change.actor IS 'Name of the account, token or protocol; link and its id; or everybody';
 COMMENT ON COLUMN directory.change.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN directory.change.action IS
-    'One of write, touch, create, move, copy, trash, restore, delete, prune, annotate, tag, configure, share, unshare';
-COMMENT ON COLUMN directory.change.path IS
-    'Path of the file or folder; for a move or copy also the new path, after an arrow. A deletion may abbreviate it';
+    'write, touch, create, move, copy, trash, restore, delete, purge, prune, annotate, tag, configure, share, unshare; '
+    'or read, if an administrator has read the file without a right of its own';
+COMMENT ON COLUMN directory.change.entry IS 'Number of the file or folder; null: the path had none';
+COMMENT ON COLUMN directory.change.is_folder IS 'Whether the path is that of a folder';
+COMMENT ON COLUMN directory.change.path IS 'Path of the file or folder. A deletion may abbreviate it';
+COMMENT ON COLUMN directory.change.folders IS 'Numbers of the folders above it, from the top folder down';
+COMMENT ON COLUMN directory.change.old_path IS 'Path of the source of a move or copy; otherwise null';
+COMMENT ON COLUMN directory.change.old_folders IS 'Numbers of the folders above the source';
+COMMENT ON COLUMN directory.change.detail IS 'The recipient and rights of a share, or the name of a tag; null: none';
+COMMENT ON COLUMN directory.change.files IS
+    'Files whose place or content has changed: 1 for a file, or those in a folder; set when the row is folded';
+
+-- A deletion does not count its folders, so that it frees more than it adds.
+CREATE FUNCTION directory.text_bytes(directory.change) RETURNS integer LANGUAGE sql IMMUTABLE AS $$
+    SELECT octet_length($1.path) + COALESCE(octet_length($1.old_path), 0) + COALESCE(octet_length($1.detail), 0)
+         + CASE WHEN $1.action IN ('trash', 'delete', 'purge', 'prune') THEN 0
+                ELSE 8 * cardinality($1.folders || $1.old_folders) END
+$$;
+
+COMMENT ON FUNCTION directory.text_bytes(directory.change) IS
+    'Returns what a row of the log counts in the limit of its space, beyond the bytes that each row counts';
 
 -- In the public space everybody may read and add files, and uploaders get the rights to change and delete theirs.
 -- SOS and dtfc clients use the spaces sos and dtfc, under the rules of their protocols. Other clients have no rights

@@ -34,6 +34,7 @@ import apidrive.directory.legacy.Annotations;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.HifadhiInstances;
 import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.log.FoldJob;
 import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.s3.Buckets;
@@ -120,6 +121,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(),
                 capacity::ifComplete)));
+        jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());

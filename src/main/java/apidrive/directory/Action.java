@@ -1,15 +1,21 @@
 package apidrive.directory;
 
+import java.util.Locale;
+
 /**
  * What a transaction of {@link Directory#change} does. The action decides how the space is locked, and whether an
  * encrypted space allows the change. The log of changes has the names in lower case.
  */
 public enum Action {
     WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE,
-    /** Deletes an item of the trash, or S3 keys with the folders that existed only for them. */
+    /** Deletes an item of the trash, or S3 keys with the folders that existed only for them. The log has the first. */
     PURGE,
     /** In the log, a DELETE of one earlier version. */
     PRUNE,
+    /** In the log, the end of a share. */
+    UNSHARE,
+    /** In the log, an administrator's read of a file in another's space. */
+    READ,
     /** A COPY or MOVE of WebDAV to a free name. */
     TRANSFER,
     /** A COPY or MOVE of WebDAV onto an existing file or folder. */
@@ -27,13 +33,23 @@ public enum Action {
     /** Sets the versioning of a bucket. */
     CONFIGURE;
 
+    /** The name in the log and in the API. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads {@link #text()}. */
+    public static Action of(String text) {
+        return valueOf(text.toUpperCase(Locale.ROOT));
+    }
+
     /**
      * Whether the action waits for all other changes of the space. Moving or deleting a folder must: otherwise another
      * transaction could add a file to the deleted folder, or two folders could be moved into each other.
      */
     boolean isExclusive(FilePath path) {
         return switch (this) {
-            case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, TOUCH, SHARE, ANNOTATE, TAG -> false;
+            case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, TOUCH, SHARE, UNSHARE, READ, ANNOTATE, TAG -> false;
             case MOVE, TRASH, DELETE, PRUNE, TRANSFER -> path.isFolder();
             case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE -> true;
         };
@@ -48,6 +64,7 @@ public enum Action {
             case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, PRUNE, TRANSFER, REPLACE, UPLOAD, LOCK,
                     CHANGE_LOCK, TOUCH -> true;
             case SHARE, ANNOTATE, TAG, RETAG, CONFIGURE -> false;
+            case UNSHARE, READ -> true;
         };
     }
 }

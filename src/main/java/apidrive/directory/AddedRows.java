@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.common.tree.Label;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 
 /**
@@ -75,9 +76,10 @@ public final class AddedRows {
         addRewritten(rows * RowUsage.ROW_BYTES);
     }
 
-    void addLog(String path) {
-        add(1, path);
-        logBytes += RowUsage.ROW_BYTES + length(path);
+    void addLog(Event event) {
+        long cost = RowUsage.ROW_BYTES + event.textBytes();
+        bytes += cost;
+        logBytes += cost;
     }
 
     /** The part of the cost that is in the log of changes. */

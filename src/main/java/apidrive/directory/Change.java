@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,6 +18,9 @@ import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
+import apidrive.directory.log.ChangeTable;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -43,7 +45,7 @@ public final class Change {
      * @param current the current version of a file; empty for a folder
      */
     record Target(int space, FilePath path, long folder, long entry, Optional<FileVersion> current, Rights rights,
-            Rights inherited) {
+            Rights inherited, EntryPath entryPath) {
         /** Throws FORBIDDEN unless the caller has these rights. */
         void require(Right... needed) {
             rights.require(path, needed);
@@ -179,14 +181,19 @@ public final class Change {
     }
 
     /** Adds a row to the log of changes. */
-    public void log(int space, Action action, String path) throws SQLException {
-        ChangeTable.add(connection, space, caller, now, action.name().toLowerCase(Locale.ROOT), path);
-        rows.addLog(path);
+    public void log(Action action, EntryPath target) throws SQLException {
+        log(Event.of(action, target));
     }
 
-    /** Logs a deletion. In a public space the row takes less than any entry, so that deleting always makes room. */
-    void logDeletion(int space, Action action, FilePath path) throws SQLException {
-        log(space, action, path.isPublic() ? ChangeTable.abbreviate(path) : path.toString());
+    /** Adds a row to the log of changes. */
+    public void log(Event event) throws SQLException {
+        log(List.of(event));
+    }
+
+    /** Adds any number of rows to the log of changes, in this order and with one statement. */
+    public void log(List<Event> events) throws SQLException {
+        ChangeTable.add(connection, caller, now, events);
+        events.forEach(rows::addLog);
     }
 
     public boolean allows(Action action) {
@@ -248,7 +255,7 @@ public final class Change {
         LockRows.delete(connection, found.space(), LockRows.requireRemovable(connection, found.space(), path, caller));
         rows.addDeletion(path);
         return new Target(found.space(), path, folder, found.last(), current(found.space(), locked.get(), path.name()),
-                found.rights(), found.inherited());
+                found.rights(), found.inherited(), EntryPath.of(found));
     }
 
     /**
@@ -269,15 +276,15 @@ public final class Change {
                 rights.require(folder.path(), Right.CHANGE);
                 requireUnlocked(folder.space(), folder.path().child(key));
                 FileVersion version = replace(folder, existing.get().entry(), current.orElseThrow(), draft);
-                return new WrittenVersion(version, false);
+                return new WrittenVersion(version, false, EntryPath.of(folder, key, existing.get().entry()));
             }
         }
         folder.require(Right.ADD);
         condition.require(Optional.empty());
         requireUnlocked(folder.space(), folder.path());
         FileVersion version = draft.version(1, now);
-        Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
-                existing.isPresent() ? folder.path().child(freeName(folder, key)).key() : key,
+        String newKey = existing.isPresent() ? folder.path().child(freeName(folder, key)).key() : key;
+        Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(), newKey,
                 caller.uploader(folder.path()), caller.ownerId(folder.path()), version, caller.account());
         if (created.isEmpty()) {
             return write(folder, key, draft, condition);  // another transaction created it meanwhile
@@ -285,7 +292,7 @@ public final class Change {
         rows.addEntry(folder.path(), key);
         rows.addVersion(version);
         addUsed(version.object().size());
-        return new WrittenVersion(version, true);
+        return new WrittenVersion(version, true, EntryPath.of(folder, newKey, created.get()));
     }
 
     /**
@@ -307,7 +314,7 @@ public final class Change {
     /** Sets the values that {@code stat} has on the current version of a file from {@link #lockForAnnotation}. */
     public void touch(Found file, FileStat stat) throws SQLException {
         if (FileRows.setStat(connection, file.space(), file.last(), FileLookup.current(connection, file), stat)) {
-            log(file.space(), Action.TOUCH, file.path().toString());
+            log(Action.TOUCH, EntryPath.of(file));
         }
     }
 

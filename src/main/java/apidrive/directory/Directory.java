@@ -19,6 +19,8 @@ import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -162,7 +164,7 @@ public final class Directory {
         Found folder = change.folder(path.parent());
         change.addContent(folder.space(), draft);
         WrittenVersion written = change.write(folder, path.key(), draft, condition);
-        change.log(folder.space(), Action.WRITE, path.toString());
+        change.log(Action.WRITE, written.file());
         return written;
     }
 
@@ -189,7 +191,7 @@ public final class Directory {
         if (!isChanged && !found.exists()) {
             return false;  // another transaction created it meanwhile
         }
-        change.log(created.space(), Action.CREATE, path.toString());
+        change.log(Action.CREATE, EntryPath.of(created));
         return true;
     }
 
@@ -221,7 +223,7 @@ public final class Directory {
             } else {
                 change.delete(target.space(), target.entry());
             }
-            change.logDeletion(target.space(), isFinal ? Action.DELETE : Action.TRASH, path);
+            change.log(isFinal ? Action.DELETE : Action.TRASH, target.entryPath());
             return isFinal;
         });
     }
@@ -242,7 +244,7 @@ public final class Directory {
             }
             change.deleteVersion(file.space(), file.last(), number);
             change.rows().addDeletion(path);
-            change.logDeletion(file.space(), Action.PRUNE, path);
+            change.log(Action.PRUNE, EntryPath.of(file));
         });
     }
 
@@ -293,7 +295,8 @@ public final class Directory {
                     Precondition.NONE);
             removeSource(change, source);
         }
-        change.log(folder.space(), Action.MOVE, from + " → " + newPath);
+        long moved = existing.map(EntryRows.Locked::entry).orElse(source.entry());
+        change.log(Event.of(Action.MOVE, EntryPath.of(folder, newPath.key(), moved)).from(source.entryPath()));
         return newPath;
     }
 
@@ -328,21 +331,23 @@ public final class Directory {
             Precondition condition, boolean isOverwrite) throws SQLException {
         Found source = FileLookup.requireRead(change.connection(), from, change.caller());
         Found folder = change.destinationFolder(newPath);
+        EntryPath copy;
         if (from.isFolder()) {
             folder.require(Right.ADD);
-            FolderRows.copy(change, source, folder, newPath, change.caller());
+            long entry = FolderRows.copy(change, source, folder, newPath, change.caller());
+            copy = EntryPath.of(folder, newPath.key(), entry);
         } else {
             FileVersion current = FileLookup.current(change.connection(), source);  // once: the source is not locked
             condition.require(Optional.of(current));
             FileVersion copied = version.isEmpty() ? current
                     : FileLookup.version(change.connection(), source, version, change.caller());
-            change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
+            copy = change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
                 if (existing.isPresent()) {
                     requireOverwrite(newPath, isOverwrite);
                 }
-            });
+            }).file();
         }
-        change.log(folder.space(), Action.COPY, from + " → " + newPath);
+        change.log(Event.of(Action.COPY, copy).from(EntryPath.of(source)));
         return newPath;
     }
 

@@ -130,8 +130,8 @@ final class FolderRows {
         }
     }
 
-    /** Copies a folder into another. Throws FILE_EXISTS, TOO_LARGE and QUOTA_EXCEEDED. */
-    static void copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
+    /** Copies a folder into another, and returns the number of the copy. Throws FILE_EXISTS, TOO_LARGE and QUOTA_EXCEEDED. */
+    static long copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
         Size size = Sql.first(change.connection(), COUNT, row -> new Size(row.getLong(1), row.getLong(2),
                 RowUsage.NAME_COPIES * row.getLong(3) + row.getLong(4)),
@@ -151,6 +151,7 @@ final class FolderRows {
         long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key()).orElseThrow();
         requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);
         change.addUsed(Quota.usedBy(change.connection(), folder.space(), copy));
+        return copy;
     }
 
     private static int bytes(FilePath path) {

@@ -14,6 +14,7 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.log.ChangeTable;
 
 /**
  * Corrects the {@link RowUsage} of spaces, one in each step. It counts a space soon if the estimate has grown by an
@@ -49,7 +50,7 @@ public final class RowCountJob implements Job {
                                   SELECT media_type, headers, metadata, s3_tags FROM directory.version
                                    WHERE space = used.space AND content = used.content OFFSET 0) AS version
                  UNION ALL SELECT space, 0 FROM directory.content
-                 UNION ALL SELECT space, octet_length(path) FROM directory.change
+                 UNION ALL SELECT space, directory.text_bytes(change) FROM directory.change
                  UNION ALL SELECT space, octet_length(path) FROM directory.trash
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.place
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
@@ -70,8 +71,8 @@ public final class RowCountJob implements Job {
 
     /** A limited credential logs the name of its account, so it is no guest. */
     private static final String BUSIEST_GUEST = """
-            SELECT actor, sum(%d + octet_length(path)) FROM directory.change
-             WHERE space = ? AND at > ? AND actor <> ALL (ARRAY(
+            SELECT actor, sum(%d + directory.text_bytes(change)) FROM directory.change
+             WHERE space = ? AND at > ? AND action <> 'read' AND actor <> ALL (ARRAY(
                    SELECT person.name::text COLLATE "default" FROM directory.space, directory.account AS person
                     WHERE space = ? AND person.account = ANY (space.account
                           || ARRAY(SELECT member FROM directory.membership WHERE group_id = space.account))))
@@ -142,7 +143,7 @@ public final class RowCountJob implements Job {
     private static boolean count(Connection connection, Candidate candidate, Instant now) throws SQLException {
         int space = candidate.space();
         if (candidate.isTight()) {
-            ChangeTable.shorten(connection, space, candidate.isPublic(), now);
+            ChangeTable.shorten(connection, space, now);
         }
         Optional<Count> count =
                 Sql.first(connection, COUNT, row -> new Count(row.getLong(1), row.getLong(2)), space, space);

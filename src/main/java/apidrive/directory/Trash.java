@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -17,6 +18,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -81,7 +83,7 @@ public final class Trash {
             FolderRows.requireRights(change.connection(), target, change.caller());
         }
         change.moveToTrash(target);
-        change.logDeletion(target.space(), Action.TRASH, path);
+        change.log(Action.TRASH, target.entryPath());
     }
 
     /**
@@ -126,7 +128,7 @@ public final class Trash {
                 change.addUsed(-Quota.usedBy(change.connection(), id, number));
             }
             Sql.run(change.connection(), SET_END, change.now(), id, number);
-            change.logDeletion(id, Action.DELETE, item.path());
+            change.log(Action.PURGE, new EntryPath(id, item.path(), List.of()));
         });
     }
 
@@ -142,7 +144,7 @@ public final class Trash {
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }
-        change.log(folder.space(), Action.RESTORE, path.toString());
+        change.log(Action.RESTORE, EntryPath.of(folder, path.key(), number));
     }
 
     /** Runs a statement that returns the end of an item. Throws FILE_NOT_FOUND if it was just restored or deleted. */

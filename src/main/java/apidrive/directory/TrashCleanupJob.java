@@ -12,6 +12,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.history.Places;
 import apidrive.directory.history.Quota;
+import apidrive.directory.log.ChangeTable;
 
 /**
  * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step

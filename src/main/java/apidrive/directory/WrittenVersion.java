@@ -1,5 +1,7 @@
 package apidrive.directory;
 
-/** A version that was written, and whether the file is new. */
-public record WrittenVersion(FileVersion version, boolean isNew) {
+import apidrive.directory.log.EntryPath;
+
+/** A version that was written, whether the file is new, and the file. */
+public record WrittenVersion(FileVersion version, boolean isNew, EntryPath file) {
 }

@@ -33,6 +33,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.legacy.Annotations;
+import apidrive.directory.log.FoldJob;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -50,6 +51,7 @@ import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -363,12 +365,19 @@ class RowLimitTest {
         now = now.plusSeconds(1);
         put("younger");
         now = now.plus(Duration.ofDays(30));
+        new FoldJob(runner).step(now);
 
         setCounted(LIMIT / 2);
         new RowCountJob(runner).step(now);
         assertThat(database.number(LOG_ROWS)).isEqualTo(2);
 
         setCounted(LIMIT * 3 / 4);
+        database.execute("UPDATE directory.space SET history_days = 31");
+        new RowCountJob(runner).step(now);
+        assertThat(database.number(LOG_ROWS)).as("within the time of the history").isEqualTo(2);
+
+        setCounted(LIMIT * 3 / 4);
+        database.execute("UPDATE directory.space SET history_days = 7");
         new RowCountJob(runner).step(now);
         assertThat(database.texts("SELECT path FROM directory.change")).containsExactly("younger");
     }

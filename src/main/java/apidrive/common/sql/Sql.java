@@ -1,13 +1,16 @@
 package apidrive.common.sql;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
@@ -92,6 +95,12 @@ public final class Sql {
     public static <T> Optional<T> first(Connection connection, String sql, Reader<T> reader, Object... values)
             throws SQLException {
         return rows(connection, sql, reader, values).stream().findFirst();
+    }
+
+    /** Returns an array of the SQL type {@code type}, such as bigint, with one value for each item. */
+    public static <T> Array array(Connection connection, String type, Collection<T> items, Function<T, ?> value)
+            throws SQLException {
+        return connection.createArrayOf(type, items.stream().map(value).toArray());
     }
 
     /** Binds all parameters of a statement. */

@@ -19,6 +19,7 @@ import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -77,7 +78,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
             change.requireFree(change.destinationFolder(to), to);
             Found created = change.folder(to);
             EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
-            change.log(created.space(), Action.CREATE, to.toString());
+            change.log(Action.CREATE, EntryPath.of(created));
             DeadProperties.copy(change, from, to);
         });
     }

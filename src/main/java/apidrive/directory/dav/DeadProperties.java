@@ -20,6 +20,7 @@ import apidrive.directory.FileStat;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -93,7 +94,7 @@ public final class DeadProperties {
                 throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
             }
             change.rows().add(1, FileRows.json(set));
-            change.log(found.space(), Action.ANNOTATE, path.toString());
+            change.log(Action.ANNOTATE, EntryPath.of(found));
         });
     }
 

@@ -11,8 +11,9 @@ import apidrive.common.wire.Digest;
 
 /** Finds out whether the dumped tables have changed, without triggers that would slow down every write. */
 final class Changes {
-    /** Columns that reading and checking update. They are dumped, but are no reason for a dump. */
-    private static final List<String> IGNORED = List.of("used_at", "verified_at", "checked_at", "healthy_at");
+    /** Columns that reading, checking and folding update. They are dumped, but are no reason for a dump. */
+    private static final List<String> IGNORED =
+            List.of("used_at", "verified_at", "checked_at", "healthy_at", "position", "files");
     private static final String WRITES = """
             SELECT pg_postmaster_start_time() || ' ' || sum(pg_stat_get_tuples_inserted(oid)
                    + pg_stat_get_tuples_updated(oid) + pg_stat_get_tuples_deleted(oid))

@@ -19,7 +19,7 @@ final class DirectoryTables {
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time");
     /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */
-    private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks");
+    private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks", "changed_entry", "total");
 
     private static final String TABLES = """
             SELECT relname, ARRAY(SELECT parent.relname::text

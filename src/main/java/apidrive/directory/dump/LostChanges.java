@@ -15,13 +15,14 @@ import apidrive.common.sql.Instants;
  * @param revocations the changes that may have taken a right away, oldest first, one line each
  */
 public record LostChanges(long files, long audited, List<String> revocations) {
-    private static final String FILES = "SELECT count(*) FROM directory.change WHERE at >= ?";
+    private static final String FILES = "SELECT count(*) FROM directory.change WHERE at >= ? AND action <> 'read'";
     private static final String AUDITED = """
             SELECT count(*) FROM directory.audit
              WHERE at >= ? AND outcome = 'done' AND action NOT IN ('sign-in', 'sign-out', 'run-job')""";
     /** A share can replace one with more rights, and a new password revokes the old one. */
     private static final String REVOCATIONS = """
-            SELECT at, action, name || ': ' || path FROM directory.change JOIN directory.space USING (space)
+            SELECT at, action, name || ': ' || path || ' → ' || detail
+              FROM directory.change JOIN directory.space USING (space)
              WHERE at >= ? AND action IN ('share', 'unshare')
              UNION ALL
             SELECT at, action, subject FROM directory.audit

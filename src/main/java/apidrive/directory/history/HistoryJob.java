@@ -39,7 +39,12 @@ public final class HistoryJob implements Job {
     /** How long a shortage must last before each cut. Servers report late, and freeing takes time. */
     private static final Duration SHORTAGE_TIME = Duration.ofMinutes(5);
     private static final String SPACES = """
-            SELECT space, name, (SELECT max(number) FROM directory.change WHERE change.space = space.space),
+            SELECT space, name, (SELECT max(number) FROM (
+                       (SELECT number FROM directory.change WHERE change.space = space.space
+                         ORDER BY position DESC, number DESC LIMIT 1)
+                        UNION ALL
+                       SELECT max(number) FROM directory.change WHERE change.space = space.space AND position = 0)
+                       AS newest),
                    stored - used > %s
               FROM directory.space WHERE account IS NOT NULL""".formatted(History.BUDGET);
     private static final String IN_OTHER_STORES = """

@@ -26,8 +26,11 @@ import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+
 import com.google.common.collect.Sets;
 
 /**
@@ -104,7 +107,7 @@ public final class Annotations {
                 }
                 Sql.run(connection, SET_ATTRIBUTES, json, found.space(), found.last());
                 change.rows().add(2 * Sets.difference(tags, oldTags).size(), Objects.toString(json, ""));
-                change.log(found.space(), Action.ANNOTATE, path.toString());
+                change.log(Action.ANNOTATE, EntryPath.of(found));
             }
         });
     }
@@ -121,10 +124,10 @@ public final class Annotations {
     /** Adds a tag to a space's list, unless it is already there. */
     public void createTag(String space, String tag, Caller caller) {
         directory.run(Action.TAG, FilePath.parse(space, ""), caller, change -> {
-            int spaceId = requireChange(change, space, caller);
-            if (create(change.connection(), spaceId, Set.of(tag))) {
+            EntryPath top = requireChange(change, space, caller);
+            if (create(change.connection(), top.space(), Set.of(tag))) {
                 change.rows().add(1);
-                change.log(spaceId, Action.TAG, "→ " + tag);
+                change.log(Event.of(Action.TAG, top).withDetail("→ " + tag));
             }
         });
     }
@@ -133,14 +136,14 @@ public final class Annotations {
     public void renameTag(String space, String from, String to, Caller caller) {
         requireName(to);
         directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
-            int spaceId = requireChange(change, space, caller);
-            if (!from.equals(to) && Sql.first(change.connection(), FIND, row -> true, spaceId, to).isPresent()) {
+            EntryPath top = requireChange(change, space, caller);
+            if (!from.equals(to) && Sql.first(change.connection(), FIND, row -> true, top.space(), to).isPresent()) {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
-            if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, spaceId, from) > 0) {
+            if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, top.space(), from) > 0) {
                 change.rows().addRewrittenRows(Sql.first(change.connection(), COUNT_TAGGED, row -> row.getLong(1),
-                        spaceId, to).orElseThrow());
-                change.log(spaceId, Action.TAG, from + " → " + to);
+                        top.space(), to).orElseThrow());
+                change.log(Event.of(Action.TAG, top).withDetail(from + " → " + to));
             }
         });
     }
@@ -148,18 +151,18 @@ public final class Annotations {
     /** Removes a tag from the space's list and from all entries that have it. */
     public void deleteTag(String space, String tag, Caller caller) {
         directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
-            int spaceId = requireChange(change, space, caller);
-            if (Sql.run(change.connection(), DELETE, spaceId, tag) > 0) {
-                change.log(spaceId, Action.TAG, tag + " →");
+            EntryPath top = requireChange(change, space, caller);
+            if (Sql.run(change.connection(), DELETE, top.space(), tag) > 0) {
+                change.log(Event.of(Action.TAG, top).withDetail(tag + " →"));
             }
         });
     }
 
-    /** Checks that the caller may change everything in a space; returns the number of the space. */
-    private static int requireChange(Change change, String space, Caller caller) throws SQLException {
+    /** Checks that the caller may change everything in a space; returns its top folder. */
+    private static EntryPath requireChange(Change change, String space, Caller caller) throws SQLException {
         PathLookup.Found top = PathLookup.require(change.connection(), FilePath.parse(space, ""), caller);
         top.require(Right.CHANGE);
-        return top.space();
+        return EntryPath.of(top);
     }
 
     /** Returns whether any of the tags is new. */

@@ -32,6 +32,7 @@ import apidrive.directory.PathLookup;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -152,21 +153,23 @@ public final class HifadhiSpace {
             FileVersion version = new VersionDraft(draft.content(), labelled, draft.encrypted(), draft.metadata())
                     .version(1, change.now());
             boolean isNew = true;
-            while (EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null, null,
-                    version, Optional.empty()).isEmpty()) {
+            Optional<Long> entry;
+            while ((entry = EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null,
+                    null, version, Optional.empty())).isEmpty()) {
                 deleteExisting(change, folder, target);
                 isNew = false;
             }
             change.rows().addEntry(folder.path(), path.key());
             change.rows().addVersion(version);
             change.addUsed(bytes.size());
-            change.log(folder.space(), Action.WRITE, path.toString());
+            EntryPath file = EntryPath.of(folder, path.key(), entry.get());
+            change.log(Action.WRITE, file);
             if (target.isPublic()) {
                 change.require(Action.SHARE);
                 Shares.insert(change, new Shares.Grant(path, READ, Optional.empty()), Subjects.EVERYBODY,
                         Optional.empty(), caller);
             }
-            return new WrittenVersion(version, isNew);
+            return new WrittenVersion(version, isNew, file);
         });
     }
 

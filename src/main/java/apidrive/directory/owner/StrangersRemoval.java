@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -20,6 +21,9 @@ import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
 import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 
 /**
@@ -35,12 +39,11 @@ public final class StrangersRemoval {
             DELETE FROM directory.version WHERE (space, entry, version) IN (
                 SELECT space, entry, version FROM directory.version WHERE space = ? AND owner BETWEEN ? AND ? LIMIT ?)
             RETURNING entry, content""";
-    private static final String DELETE_FOLDERS = """
-            DELETE FROM directory.entry WHERE (space, entry) IN (
-                SELECT space, entry FROM directory.entry AS folder
-                 WHERE space = ? AND owner BETWEEN ? AND ? AND version IS NULL
-                   AND NOT EXISTS (SELECT FROM directory.entry WHERE space = folder.space AND parent = folder.entry)
-                 LIMIT ?)""";
+    private static final String EMPTY_FOLDERS = """
+            SELECT entry FROM directory.entry AS folder
+             WHERE space = ? AND owner BETWEEN ? AND ? AND version IS NULL
+               AND NOT EXISTS (SELECT FROM directory.entry WHERE space = folder.space AND parent = folder.entry)
+             LIMIT ?""";
     private static final String PASS_ON = """
             UPDATE directory.entry SET owner = 'operator' WHERE (space, entry) IN (
                 SELECT space, entry FROM directory.entry WHERE space = ? AND owner BETWEEN ? AND ? LIMIT ?)""";
@@ -75,7 +78,7 @@ public final class StrangersRemoval {
             boolean hasMore = true;
             while (hasMore) {
                 hasMore = directory.change(Action.PURGE, top, administrator, change -> removeBatch(change,
-                        PathLookup.find(change.connection(), top, administrator).space(), strangers));
+                        PathLookup.find(change.connection(), top, administrator), strangers));
             }
         }
         database.inTransactionByIndex(connection ->
@@ -86,7 +89,8 @@ public final class StrangersRemoval {
     }
 
     /** Returns false if nothing was left. */
-    private static boolean removeBatch(Change change, int space, Strangers strangers) throws SQLException {
+    private static boolean removeBatch(Change change, Found top, Strangers strangers) throws SQLException {
+        int space = top.space();
         Connection connection = change.connection();
         Object[] owned = {space, strangers.first(), strangers.last(), BATCH};
         Set<Long> files = new TreeSet<>();
@@ -96,11 +100,19 @@ public final class StrangersRemoval {
             contents.add(row.getObject(2, UUID.class));
         }, owned);
         if (files.isEmpty()) {
-            return Sql.run(connection, DELETE_FOLDERS, owned) > 0 || Sql.run(connection, PASS_ON, owned) > 0
+            List<Long> folders = Sql.rows(connection, EMPTY_FOLDERS, row -> row.getLong(1), owned);
+            change.log(EntryPath.find(connection, top, folders).values().stream()
+                    .map(folder -> Event.of(Action.DELETE, folder)).toList());
+            EntryRows.delete(connection, space, folders, change.now());
+            return !folders.isEmpty() || Sql.run(connection, PASS_ON, owned) > 0
                     || Sql.run(connection, PASS_ON_TRASH, owned) > 0;
         }
         change.addStored(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
+        Map<Long, EntryPath> paths = EntryPath.find(connection, top, files);
         EntryRows.repairAfterDeletion(connection, space, files, change.now());
+        Set<Long> kept = EntryPath.find(connection, top, files).keySet();
+        change.log(paths.entrySet().stream().map(file ->
+                Event.of(kept.contains(file.getKey()) ? Action.WRITE : Action.DELETE, file.getValue())).toList());
         return true;
     }
 

@@ -17,6 +17,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -85,7 +86,7 @@ public final class Buckets {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             if (bucket.versioning() != versioning) {
                 Sql.run(change.connection(), SET_VERSIONING, versioning.name(), bucket.space(), bucket.entry());
-                change.log(bucket.space(), Action.CONFIGURE, path.toString());
+                change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));
             }
         });
     }
@@ -95,14 +96,15 @@ public final class Buckets {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.DELETE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.DELETE);
-            PathLookup.find(change.connection(), path, caller).require(Right.DELETE);
+            PathLookup.Found folder = PathLookup.find(change.connection(), path, caller);
+            folder.require(Right.DELETE);
             if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().items()
                     .isEmpty()) {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
             }
             change.moveToTrash(change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
             MultipartRows.expire(change, bucket.space(), name);
-            change.log(bucket.space(), Action.DELETE, path.toString());
+            change.log(Action.DELETE, EntryPath.of(folder));
         });
     }
 }

@@ -14,11 +14,13 @@ import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
 import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Trash;
 import apidrive.directory.history.History;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -96,10 +98,23 @@ public final class KeyDeletions {
         } else {
             deleteVersion(change, key, history, item.get());
         }
-        deleteUnusedFolders(change, found);
         change.rows().addDeletion(found.path());
-        change.log(found.space(), Action.DELETE, found.path().toString());
+        change.log(outcome(change, deletion, found, version), EntryPath.of(found));
+        deleteUnusedFolders(change, found);
         return marker;
+    }
+
+    /** Returns what a deletion has done to the file at its path, which {@code before} describes as it was. */
+    private static Action outcome(Change change, Deletion deletion, Found before, Optional<KeyVersion> version)
+            throws SQLException {
+        if (!before.exists()) {
+            return Action.PRUNE;
+        }
+        if (deletion.versionId().isEmpty()
+                || !PathLookup.find(change.connection(), before.path(), change.caller()).exists()) {
+            return Action.DELETE;
+        }
+        return version.filter(KeyVersion::isLatest).isPresent() ? Action.WRITE : Action.PRUNE;
     }
 
     /** Moves the key's file to the trash, and adds a delete marker; returns the marker's id. */
@@ -150,11 +165,17 @@ public final class KeyDeletions {
         if (belowBucket.isEmpty() || !LockRows.around(connection, file.space(), file.path()).isEmpty()) {
             return;
         }
-        for (int i = belowBucket.size() - 1; i >= 0; i--) {
-            if (Sql.first(connection, IS_UNUSED_FOLDER, row -> true, file.space(), belowBucket.get(i)).isEmpty()) {
-                return;
-            }
-            EntryRows.delete(connection, file.space(), List.of(belowBucket.get(i)), change.now());
+        int kept = belowBucket.size();
+        while (kept > 0 && Sql.first(connection, IS_UNUSED_FOLDER, row -> true, file.space(),
+                belowBucket.get(kept - 1)).isPresent()) {
+            kept--;
+            EntryRows.delete(connection, file.space(), List.of(belowBucket.get(kept)), change.now());
+        }
+        if (kept < belowBucket.size()) {
+            int names = kept + 2;  // the bucket, the folders that stay, and the highest one that was deleted
+            change.log(Action.DELETE, new EntryPath(file.space(),
+                    new FilePath(file.path().space(), file.path().keys().subList(0, names)),
+                    file.entries().subList(0, names + 1)));
         }
     }
 }

@@ -28,6 +28,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -129,7 +130,7 @@ public final class Keys {
             }
             Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
             change.rows().add(0, FileRows.json(tags));
-            change.log(space, Action.ANNOTATE, key.path().toString());
+            change.log(Action.ANNOTATE, EntryPath.of(PathLookup.find(change.connection(), key.path(), caller)));
         });
     }
 
@@ -149,7 +150,7 @@ public final class Keys {
         if (!attributes.tags().isEmpty()) {
             change.require(Action.ANNOTATE);
         }
-        long entry = EntryRows.find(connection, folder.space(), folder.last(), path.key()).orElseThrow();
+        long entry = written.file().entry().orElseThrow();
         UUID id = bucket.newVersionId();
         if (bucket.versioning() == Bucket.Versioning.SUSPENDED) {
             if (folder.inherited().has(Right.DELETE)) {
@@ -169,7 +170,7 @@ public final class Keys {
             new VersionRetirement(change, bucket, path, entry).afterOverwrite(number - 1);
         }
         change.rows().add(0, FileRows.json(attributes.tags()));
-        change.log(folder.space(), Action.WRITE, path.toString());
+        change.log(Action.WRITE, written.file());
         return new KeyVersion(bucket, KeyVersion.id(id), true, false, change.now(), Optional.of(written.version()),
                 attributes);
     }

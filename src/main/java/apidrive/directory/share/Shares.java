@@ -20,12 +20,14 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
-import apidrive.directory.ChangeTable;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.log.ChangeTable;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
@@ -199,8 +201,10 @@ public final class Shares {
                 throw NOT_FOUND.because("you have no share " + id);
             }
             for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), id)) {
-                ChangeTable.add(connection, space, caller, directory.now(), "unshare",
-                        ChangeTable.abbreviate(share.get().path()) + recipientAndRights(share.get()));
+                FilePath path = share.get().path();
+                EntryPath shared = new EntryPath(space, path, PathLookup.find(connection, path, caller).entries());
+                ChangeTable.add(connection, caller, directory.now(),
+                        List.of(Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share.get()))));
             }
             return null;
         });
@@ -267,7 +271,7 @@ public final class Shares {
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
         change.rows().add(2, link.map(Share.Link::encryptedSecret).orElse(""));
-        change.log(found.space(), Action.SHARE, share.path() + recipientAndRights(share));
+        change.log(Event.of(Action.SHARE, EntryPath.of(found)).withDetail(recipientAndRights(share)));
         return share;
     }
 
@@ -289,7 +293,6 @@ public final class Shares {
     }
 
     private static String recipientAndRights(Share share) {
-        return " → " + share.kind() + " " + share.with().orElse(share.id().toString()) + " "
-                + share.rights().texts();
+        return share.kind() + " " + share.with().orElse(share.id().toString()) + " " + share.rights().texts();
     }
 }

@@ -1,0 +1,74 @@
+package apidrive.directory.log;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.right.Caller;
+
+/** Adds rows to the log of changes, and deletes old ones. The calling method owns the transaction. */
+public final class ChangeTable {
+    /** The log of a private space keeps at least this time, and the time of its history. */
+    public static final Duration MIN_PRIVATE_RETENTION = Duration.ofDays(30);
+    private static final Duration MIN_PUBLIC_RETENTION = Duration.ofDays(1);
+    private static final Duration RETENTION = Duration.ofDays(365);  // the longest time of a history
+
+    private static final String INSERT = """
+            INSERT INTO directory.change (at, logged_at, actor, client, space, action, entry, is_folder, path, folders,
+                                          old_path, old_folders, detail)
+            SELECT ?, clock_timestamp(), ?, ?::cidr, space, action, entry, is_folder, path, folders::bigint[],
+                   old_path, old_folders::bigint[], detail
+              FROM unnest(?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[], ?::text[], ?::text[],
+                          ?::text[], ?::text[])
+                   AS event (space, action, entry, is_folder, path, folders, old_path, old_folders, detail)""";
+    /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
+    private static final String DELETE = """
+            DELETE FROM directory.change AS old
+             WHERE position > 0 AND %s
+               AND (position < (SELECT max(position) FROM directory.change WHERE space = old.space)
+                    OR NOT EXISTS (SELECT FROM directory.space WHERE space = old.space))""";
+    private static final String DELETE_OLD = DELETE.formatted("at < ?");
+    private static final String SHORTEN = DELETE.formatted("""
+            space = ? AND at < (
+                SELECT CASE WHEN account IS NULL THEN ?::timestamptz
+                            ELSE LEAST(?::timestamptz, ?::timestamptz - make_interval(days => history_days)) END
+                  FROM directory.space WHERE space = ?)""");
+
+    private ChangeTable() {
+    }
+
+    /** Adds rows in this order, with one statement, in the transaction that makes the changes. */
+    public static void add(Connection connection, Caller caller, Instant now, List<Event> events) throws SQLException {
+        Sql.run(connection, INSERT, now, caller.name(), caller.client(),
+                Sql.array(connection, "integer", events, event -> event.target().space()),
+                Sql.array(connection, "text", events, event -> event.action().text()),
+                Sql.array(connection, "bigint", events, event -> event.target().entry().orElse(null)),
+                Sql.array(connection, "boolean", events, event -> event.target().path().isFolder()),
+                Sql.array(connection, "text", events, Event::path),
+                Sql.array(connection, "text", events, event -> folders(event.target())),
+                Sql.array(connection, "text", events,
+                        event -> event.source().map(source -> source.path().toString()).orElse(null)),
+                Sql.array(connection, "text", events, event -> event.source().map(ChangeTable::folders).orElse(null)),
+                Sql.array(connection, "text", events, event -> event.detail().orElse(null)));
+    }
+
+    /** Makes room in a space: keeps 30 days and the time of its history, or in a public space one day. */
+    public static void shorten(Connection connection, int space, Instant now) throws SQLException {
+        Sql.run(connection, SHORTEN, space, now.minus(MIN_PUBLIC_RETENTION), now.minus(MIN_PRIVATE_RETENTION), now,
+                space);
+    }
+
+    /** Deletes rows that are older than a year. */
+    public static void deleteOld(Connection connection, Instant now) throws SQLException {
+        Sql.run(connection, DELETE_OLD, now.minus(RETENTION));
+    }
+
+    /** An array of arrays must be rectangular, so each is sent as a text. */
+    private static String folders(EntryPath path) {
+        return path.folders().stream().map(Object::toString).collect(Collectors.joining(",", "{", "}"));
+    }
+}

@@ -1,0 +1,76 @@
+package apidrive.directory.log;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
+
+/** One batch of the waiting rows of a space. The calling method owns the transaction, which must prefer indexes. */
+final class Fold {
+    private static final int BATCH = 5_000;  // rows of each kind: a fraction of a second
+    private static final int LOCK_CLASS = 0x666f6c64;  // "fold"; the locks of spaces have one key, and never collide
+
+    /** The condition that the space {@code %1$s} has rows that wait. */
+    static final String IS_WAITING = """
+            (EXISTS (SELECT FROM directory.changed_entry WHERE changed_entry.space = %1$s)
+             OR EXISTS (SELECT FROM directory.change WHERE change.space = %1$s AND position = 0))""";
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
+    private static final String WAITING = """
+            SELECT number, entry, is_folder, action FROM directory.change
+             WHERE space = ? AND position = 0 ORDER BY number LIMIT %d""".formatted(BATCH);
+    private static final String TAKE = """
+            DELETE FROM directory.changed_entry
+             WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.changed_entry WHERE space = ? LIMIT %d))
+            RETURNING entry""".formatted(BATCH);
+    private static final String SET_POSITIONS = """
+            UPDATE directory.change SET position = head + step, files = counted
+              FROM (SELECT COALESCE(max(position), 0) AS head FROM directory.change WHERE space = ?) AS last,
+                   unnest(?::bigint[], ?::bigint[]) WITH ORDINALITY AS given (id, counted, step),
+                   LATERAL (SELECT ctid AS address FROM directory.change
+                             WHERE space = ? AND (position, number) >= (0, id)
+                             ORDER BY position, number LIMIT 1) AS found
+             WHERE change.ctid = found.address""";
+    /** The actions that change the place or the content of files. */
+    private static final Set<Action> COUNTED =
+            Set.of(Action.WRITE, Action.COPY, Action.MOVE, Action.TRASH, Action.RESTORE, Action.DELETE);
+
+    /** {@code entry} is 0 if the row has none. */
+    private record Row(long number, long entry, boolean isFolder, Action action) {
+        long files(Totals totals) {
+            if (!COUNTED.contains(action)) {
+                return 0;
+            }
+            return isFolder ? totals.mostFiles(entry) : 1;
+        }
+    }
+
+    private Fold() {
+    }
+
+    /**
+     * Waits for another fold of the space, and folds one batch. Returns whether that has covered all changes that were
+     * committed before the call.
+     */
+    static boolean run(Connection connection, int space) throws SQLException {
+        Sql.rows(connection, LOCK, row -> row, space);
+        // The log first: the entries that these rows have changed are then among those that the next statement finds.
+        List<Row> rows = Sql.rows(connection, WAITING, row -> new Row(row.getLong(1), row.getLong(2),
+                row.getBoolean(3), Action.of(row.getString(4))), space);
+        List<Long> entries = Sql.rows(connection, TAKE, row -> row.getLong(1), space);
+        if (entries.size() == BATCH) {
+            Totals.update(connection, space, entries);
+            return false;  // the rows of the log wait, because the counts of their folders may be incomplete
+        }
+        rows.stream().filter(row -> row.entry() != 0 && row.action() != Action.READ)
+                .forEach(row -> entries.add(row.entry()));
+        Totals totals = Totals.update(connection, space, entries);
+        if (!rows.isEmpty()) {
+            Sql.run(connection, SET_POSITIONS, space, Sql.array(connection, "bigint", rows, Row::number),
+                    Sql.array(connection, "bigint", rows, row -> row.files(totals)), space);
+        }
+        return rows.size() < BATCH;
+    }
+}

@@ -1,0 +1,52 @@
+package apidrive.directory.log;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+
+/** Folds the waiting rows of all spaces. The spaces take turns, so that a large change in one delays no other. */
+public final class FoldJob implements Job {
+    private static final Duration IDLE = Duration.ofSeconds(1);  // a reader that cannot wait folds by itself
+    private static final Duration PAUSE = Duration.ofMillis(5);
+    private static final String NEXT = """
+            SELECT LEAST((SELECT min(space) FROM directory.changed_entry WHERE space > ?),
+                         (SELECT min(space) FROM directory.change WHERE space > ? AND position = 0))""";
+
+    private final Database database;
+    private int last;
+    private boolean hasMore;
+
+    public FoldJob(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public String name() {
+        return "fold";
+    }
+
+    @Override
+    public String description() {
+        return "Puts new rows of the log of changes in order, and updates the size and tag of folders";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        int after = last;
+        database.inTransactionByIndex(connection -> {
+            // Set before the fold, so that a space whose fold fails holds up no other.
+            last = Sql.first(connection, NEXT, row -> row.getInt(1), after, after).orElseThrow();
+            hasMore |= last != 0 && !Fold.run(connection, last);
+            return null;
+        });
+        if (last != 0) {
+            return Duration.ZERO;
+        }
+        Duration wait = hasMore ? PAUSE : IDLE;
+        hasMore = false;
+        return wait;
+    }
+}
