@@ -312,6 +312,7 @@ CREATE TABLE directory.share (
     password      text,
     max_downloads integer          CHECK (max_downloads > 0),
     downloads     bigint           NOT NULL DEFAULT 0 CHECK (downloads BETWEEN 0 AND max_downloads),
+    sent          numeric          NOT NULL DEFAULT 0,
     PRIMARY KEY (space, entry, subject),
     UNIQUE (space, id),
     FOREIGN KEY (space, entry, subject) REFERENCES directory.right ON UPDATE CASCADE ON DELETE CASCADE
@@ -333,7 +334,9 @@ COMMENT ON COLUMN directory.share.secret IS
     'Secret of the link, encrypted with the master key (JWE, RFC 7516); null: not a link';
 COMMENT ON COLUMN directory.share.password IS 'Argon2id hash of the link''s password; null: none';
 COMMENT ON COLUMN directory.share.max_downloads IS 'The link ends after this number of downloads; null: no limit';
-COMMENT ON COLUMN directory.share.downloads IS 'Downloads through the link so far';
+COMMENT ON COLUMN directory.share.downloads IS 'Answers that have sent the last byte of a file, or the end of a zip';
+COMMENT ON COLUMN directory.share.sent IS
+    'What a link with a limit has sent or is sending, in whole files: half of any file is 0.5. At most 2 * max_downloads';
 
 CREATE TABLE directory.trash (
     space      integer     NOT NULL,

@@ -52,7 +52,8 @@ function showLimits() {
     .filter(Boolean).join(' · ');
 }
 
-// The browser does not report downloads to the page, so the page counts clicks.
+// The browser does not report downloads to the page, so the page counts clicks. An interrupted download does not
+// count, so the node has the last word.
 addEventListener('click', (event) => {
   if (!event.target.closest('a[download]') || info.DownloadsLeft === null) {
     return;

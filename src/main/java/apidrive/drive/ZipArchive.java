@@ -73,13 +73,17 @@ public final class ZipArchive implements AutoCloseable {
         }
     }
 
-    /** Writes the archive, with ZIP64 where needed. Checks the caller's rights to each file before reading it. */
-    public void writeTo(OutputStream out) throws IOException {
+    /**
+     * Writes the archive, with ZIP64 where needed. Checks the caller's rights to each file before reading it.
+     * {@code beforeEnd} runs after the last file; if it throws, the archive stays incomplete.
+     */
+    public void writeTo(OutputStream out, Runnable beforeEnd) throws IOException {
         try (Output zip = new Output(new BufferedOutputStream(out))) {
             zip.setLevel(Deflater.NO_COMPRESSION);  // most large files are compressed already
             for (Item item : items) {
                 write(item, zip);
             }
+            beforeEnd.run();
             zip.finish();
             zip.flush();
         } catch (ZipException e) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -99,6 +100,12 @@ public final class Answer {
     public Answer body(Stream stream) {
         this.stream = stream;
         return this;
+    }
+
+    /** Writes the streamed body through the stream that {@code filter} puts in front of the response's. */
+    public Answer filtered(UnaryOperator<OutputStream> filter) {
+        Stream unfiltered = stream;
+        return body(out -> unfiltered.writeTo(filter.apply(out)));
     }
 
     public Answer status(int code) {

@@ -75,7 +75,7 @@ public final class FilesHandler extends FileRoutes {
                     request.limit()), FileDocuments::item, Trash.Item::number));
         }
         if (path.isFolder()) {
-            return request.has("zip") ? parts.zips().download(request, drive) : list(request, drive);
+            return request.has("zip") ? parts.zips().download(request, drive, () -> { }) : list(request, drive);
         }
         if (request.has("versions")) {
             return request.answer(versions(request, drive));

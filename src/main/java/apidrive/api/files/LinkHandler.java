@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
@@ -27,7 +26,6 @@ import apidrive.http.FileUrl;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Serves shared links: {@code /s/{secret}} is the shared file or folder, and {@code /s/{secret}/{path}} is something
@@ -121,41 +119,24 @@ public final class LinkHandler extends FileRoutes {
                 ? new Document().with("Name", path.isTop() ? path.space() : path.name()).with("Kind", "folder")
                 : FileDocuments.file(path.name(), parts.listing().describe(path, drive.caller()));
         return info.with("SharedBy", share.createdBy()).with("Rights", share.rights().texts())
-                .with("EndsAt", share.endsAt().orElse(null)).with("DownloadsLeft",
-                        link.link().maxDownloads().map(limit -> limit - link.link().downloads()).orElse(null));
+                .with("EndsAt", share.endsAt().orElse(null))
+                .with("DownloadsLeft", links.downloadsLeft(link).orElse(null));
     }
 
     private Answer get(FileRequest request, Links.Open link, Drive drive) {
+        LinkTransfer transfer = new LinkTransfer(links, link, request.http());
         if (request.path().isFolder()) {
-            return request.has("zip") ? counted(request, link, () -> parts.zips().download(request, drive))
+            return request.has("zip") ? transfer.ofZip(parts.zips().download(request, drive, transfer::countDownload))
                     : list(request, drive);
         }
         OpenFile file = drive.open(request.path(), Optional.empty());
         if (!request.has("thumbnail")) {
-            return counted(request, link, () -> bytes(request, file));
+            return transfer.ofFile(bytes(request, file), file.version().object().size());
         }
-        if (link.link().maxDownloads().isPresent()) {
+        if (link.isLimited()) {
             throw NOT_FOUND.because("a link with a download limit has no thumbnails");
         }
         return thumbnail(request, file);
-    }
-
-    /** Counts every answer with file data as a download, even a range; otherwise ranges would bypass the limit. */
-    private Answer counted(FileRequest request, Links.Open link, Supplier<Answer> download) {
-        if (request.http().getMethod().equals("HEAD")) {
-            return download.get();
-        }
-        links.countDownload(link);
-        boolean hasBytes = false;
-        try {
-            Answer answer = download.get();
-            hasBytes = answer.status() != HttpServletResponse.SC_NOT_MODIFIED;
-            return answer;
-        } finally {
-            if (!hasBytes) {
-                links.uncountDownload(link);
-            }
-        }
     }
 
     private Answer put(FileRequest request, Drive drive) throws IOException {

@@ -61,8 +61,11 @@ public final class ZipDownloads {
         return request.answer(new Document().with("Query", "zip&selection=" + id));
     }
 
-    /** Answers with the zip file. Throws TOO_LARGE and BUSY. A failure while it is sent aborts the connection. */
-    Answer download(FileRequest request, Drive drive) {
+    /**
+     * Answers with the zip file. Throws TOO_LARGE and BUSY. A failure while it is sent aborts the connection, also one
+     * of {@code beforeEnd}, which runs before the list of names that ends a zip file.
+     */
+    Answer download(FileRequest request, Drive drive, Runnable beforeEnd) {
         FilePath folder = request.path();
         listing.require(folder, drive.caller(), Right.READ);
         String name = (folder.isTop() ? folder.space() : folder.name()) + ".zip";
@@ -79,7 +82,8 @@ public final class ZipDownloads {
         } else {
             archive.addAll();
         }
-        return answer.body(out -> AbortedResponseFilter.guard(request.http(), "zip", () -> archive.writeTo(out)));
+        return answer.body(out ->
+                AbortedResponseFilter.guard(request.http(), "zip", () -> archive.writeTo(out, beforeEnd)));
     }
 
     private List<String> selection(String id) {

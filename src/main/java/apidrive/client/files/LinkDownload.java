@@ -31,8 +31,8 @@ import apidrive.client.http.StreamedBody;
 import apidrive.common.wire.Disposition;
 
 /**
- * Downloads the file behind a link. Asks for all bytes in one request, because each request counts against the
- * download limit of a shared link.
+ * Downloads the file behind a link. Asks for the bytes in order, because a shared link with a download limit may end
+ * when it has sent the last one.
  */
 public final class LinkDownload {
     private final Http http;

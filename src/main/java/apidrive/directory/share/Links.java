@@ -2,6 +2,8 @@ package apidrive.directory.share;
 
 import static apidrive.common.problem.Problem.LINK_NOT_FOUND;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -15,19 +17,31 @@ import apidrive.directory.secret.Secret;
 
 /** Opens shared links, checks their passwords, and counts their downloads. Thread-safe. */
 public final class Links {
+    /** What a link with a limit may still send, in whole files. Rounding hides that thirds do not add up to 1. */
+    private static final String UNSENT = "round(2::bigint * max_downloads - sent, 15)";
+    private static final String HAS_DOWNLOADS = "(max_downloads IS NULL OR downloads < max_downloads)";
     private static final String FIND = Share.SELECT + """
             WHERE subject = ? AND top = '/' AND author.is_disabled IS NOT TRUE AND (may_see OR may_add)
-              AND (ends_at IS NULL OR ends_at > now()) AND (max_downloads IS NULL OR downloads < max_downloads)""";
-    private static final String COUNT = """
-            UPDATE directory.share SET downloads = downloads + 1
-             WHERE id = ? AND (max_downloads IS NULL OR downloads < max_downloads)""";
-    private static final String UNCOUNT = "UPDATE directory.share SET downloads = downloads - 1 WHERE id = ?";
+              AND (ends_at IS NULL OR ends_at > now()) AND %s AND (%s > 0) IS NOT FALSE"""
+            .formatted(HAS_DOWNLOADS, UNSENT);
+    private static final String LEFT = """
+            SELECT least(max_downloads - downloads, floor(%s)) FROM directory.share WHERE id = ?""".formatted(UNSENT);
+    private static final String RESERVE = """
+            UPDATE directory.share SET sent = sent + ?::numeric
+             WHERE id = ? AND %s AND round(?::numeric, 15) <= %s""".formatted(HAS_DOWNLOADS, UNSENT);
+    private static final String RELEASE = "UPDATE directory.share SET sent = sent - ?::numeric WHERE id = ?";
+    private static final String COUNT =
+            "UPDATE directory.share SET downloads = downloads + 1 WHERE id = ? AND " + HAS_DOWNLOADS;
 
     /** A valid link, and its secret. */
     public record Open(Share share, Share.Link link, String secret) {
         /** Returns a caller that has only the rights of this link. */
         public Caller caller(String client) {
             return Caller.ofSubject("link " + share.id(), client, share.subject());
+        }
+
+        public boolean isLimited() {
+            return link.maxDownloads().isPresent();
         }
 
         /** The cookie that proves that a browser sent the right password; empty if there is no password. */
@@ -60,16 +74,36 @@ public final class Links {
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
     }
 
-    /** Counts a download before its bytes are sent. Throws LINK_NOT_FOUND if the download limit has been reached. */
+    /** Returns how many whole files can still be downloaded; empty if the link has no limit. */
+    public Optional<Long> downloadsLeft(Open open) {
+        return open.isLimited() ? database.first(LEFT, row -> row.getLong(1), open.share().id()) : Optional.empty();
+    }
+
+    /**
+     * Notes that a link with a limit is going to send {@code bytes} of a file of {@code size} bytes, which is at least
+     * 1. Throws LINK_NOT_FOUND if it would then have sent more than twice its limit in whole files.
+     */
+    public void reserve(Open open, long bytes, long size) {
+        String part = part(bytes, size);
+        if (database.update(RESERVE, part, open.share().id(), part) == 0) {
+            throw ended();
+        }
+    }
+
+    /** Undoes {@link #reserve} for the bytes that were not sent. */
+    public void release(Open open, long bytes, long size) {
+        database.update(RELEASE, part(bytes, size), open.share().id());
+    }
+
+    /** Counts a download. Throws LINK_NOT_FOUND if the limit has been reached, or the link has been deleted. */
     public void countDownload(Open open) {
         if (database.update(COUNT, open.share().id()) == 0) {
             throw ended();
         }
     }
 
-    /** Undoes {@link #countDownload} if the response contains no bytes. */
-    public void uncountDownload(Open open) {
-        database.update(UNCOUNT, open.share().id());
+    private static String part(long bytes, long size) {
+        return BigDecimal.valueOf(bytes).divide(BigDecimal.valueOf(size), MathContext.DECIMAL128).toPlainString();
     }
 
     private static RuntimeException ended() {

@@ -5,11 +5,17 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.random;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -146,6 +152,57 @@ class LinksTest {
         assertThat(stranger.with("Range", "bytes=99-").status("GET", link)).isEqualTo(416);
         assertThat(concurrently(12, number -> stranger.with("Range", "bytes=1-").status("GET", link)))
                 .containsOnly(206, 404).filteredOn(status -> status == 206).hasSize(3);
+    }
+
+    @Test
+    void a_preview_and_a_resumed_transfer_count_as_one_download() {
+        byte[] film = random(600_000);
+        ada.put(FILES + "ada/film", film);
+        String link = createLink(ada, "ada/film", "MaxDownloads", 1);
+
+        stranger.get(link, "Range", "bytes=0-32767").is(206);
+        stranger.get(link, "Range", "bytes=0-999").is(206);
+        assertThat(stranger.get(link + "?info").document().number("DownloadsLeft")).hasValue(1);
+        assertThat(stranger.get(link, "Range", "bytes=1000-").is(206).bytes())
+                .isEqualTo(Arrays.copyOfRange(film, 1_000, film.length));
+        stranger.get(link, "Range", "bytes=0-0").is(404);
+
+        String several = createLink(ada, "ada/film", "MaxDownloads", 1);
+        stranger.get(several, "Range", "bytes=-300000,0-9").is(206);
+        stranger.head(several).is(404);
+    }
+
+    @Test
+    void a_link_ends_when_it_has_sent_twice_its_limit() {
+        ada.write(FILES + "ada/thirds/small", "abc");
+        ada.write(FILES + "ada/thirds/large", "abc".repeat(1_000));
+        String link = createLink(ada, "ada/thirds/", "MaxDownloads", 1);
+
+        stranger.get(link + "/large", "Range", "bytes=0-999").is(206);
+        assertThat(concurrently(12, number -> stranger.get(link + "/small", "Range", "bytes=0-0").status()))
+                .containsOnly(206, 404).filteredOn(status -> status == 206).hasSize(5);
+        stranger.get(link + "?info").is(404);
+    }
+
+    @Test
+    void interrupted_and_parallel_transfers_keep_the_limit() throws IOException {
+        int size = 16 << 20;  // more than the buffers of a connection take
+        ada.put(FILES + "ada/large/file", random(size));
+        String link = createLink(ada, "ada/large/", "MaxDownloads", 1);
+
+        try (InputStream interrupted = stranger.open(link + "/file").body();
+             InputStream slow = stranger.open(link + "/file").body()) {
+            stranger.get(link + "/file", "Range", "bytes=0-0").is(404);
+            interrupted.close();
+            await().until(() -> stranger.head(link + "/file").status() == 200);
+            assertThat(stranger.get(link + "/file", "Range", "bytes=-1").is(206).bytes()).hasSize(1);
+            assertThatIOException().isThrownBy(slow::readAllBytes);
+        }
+        String zip = createLink(ada, "ada/large/", "MaxDownloads", 1) + "/?zip";
+        try (InputStream slow = stranger.open(zip).body()) {
+            stranger.get(zip).is(200);
+            assertThatIOException().isThrownBy(slow::readAllBytes);
+        }
     }
 
     @Test
