@@ -24,7 +24,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, di
 GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key TO "${runner}";
 GRANT UPDATE (position, files) ON directory.change TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.changed_entry, directory.total TO "${runner}";
-GRANT SELECT, INSERT, DELETE ON directory.place TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.place TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.row_usage TO "${runner}";
 GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 

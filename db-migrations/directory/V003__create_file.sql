@@ -127,12 +127,13 @@ COMMENT ON COLUMN directory.entry.lower_key IS 'The key with its ASCII letters i
 
 -- No foreign key leads to `entry`: a rewind creates a deleted folder again, and names the files that it cannot restore.
 CREATE TABLE directory.place (
-    space  integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
-    entry  bigint           NOT NULL,
-    parent bigint           NOT NULL,
-    key    text COLLATE "C" NOT NULL,
-    since  timestamptz      NOT NULL,
-    until  timestamptz      NOT NULL CHECK (until > since),
+    space      integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
+    entry      bigint           NOT NULL,
+    parent     bigint           NOT NULL,
+    key        text COLLATE "C" NOT NULL,
+    since      timestamptz      NOT NULL,
+    until      timestamptz      NOT NULL CHECK (until > since),
+    renamed_by uuid,
     PRIMARY KEY (entry, space, since)
 );
 
@@ -148,6 +149,8 @@ COMMENT ON COLUMN directory.place.parent IS 'Folder that contained the entry';
 COMMENT ON COLUMN directory.place.key IS 'Name of the entry in that folder';
 COMMENT ON COLUMN directory.place.since IS 'When the entry came there';
 COMMENT ON COLUMN directory.place.until IS 'When the entry left; the row stays for the history_days of the space';
+COMMENT ON COLUMN directory.place.renamed_by IS
+    'Credential, session or account that renamed the file within its folder; null: it left in another way';
 
 CREATE TABLE directory.tag (
     space integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
@@ -313,6 +316,7 @@ CREATE TABLE directory.share (
     max_downloads integer          CHECK (max_downloads > 0),
     downloads     bigint           NOT NULL DEFAULT 0 CHECK (downloads BETWEEN 0 AND max_downloads),
     sent          numeric          NOT NULL DEFAULT 0,
+    former_end    timestamptz,
     PRIMARY KEY (space, entry, subject),
     UNIQUE (space, id),
     FOREIGN KEY (space, entry, subject) REFERENCES directory.right ON UPDATE CASCADE ON DELETE CASCADE
@@ -330,6 +334,8 @@ COMMENT ON COLUMN directory.share.subject IS 'Subject of the right';
 COMMENT ON COLUMN directory.share.id IS 'Random id, by which clients delete the share';
 COMMENT ON COLUMN directory.share.creator IS 'Account that created the share; null: an administrator''s token';
 COMMENT ON COLUMN directory.share.created_at IS 'When the share was created';
+COMMENT ON COLUMN directory.share.former_end IS
+    'The end, or infinity, before the file was last moved onto another; a save by renaming restores it';
 COMMENT ON COLUMN directory.share.secret IS
     'Secret of the link, encrypted with the master key (JWE, RFC 7516); null: not a link';
 COMMENT ON COLUMN directory.share.password IS 'Argon2id hash of the link''s password; null: none';
@@ -345,6 +351,7 @@ CREATE TABLE directory.trash (
     deleted_at timestamptz NOT NULL,
     ends_at    timestamptz NOT NULL,
     is_partial boolean     NOT NULL DEFAULT false,
+    is_moved   boolean     NOT NULL DEFAULT false,
     PRIMARY KEY (space, entry),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
@@ -359,6 +366,8 @@ COMMENT ON COLUMN directory.trash.path IS 'Path of the entry when it was deleted
 COMMENT ON COLUMN directory.trash.deleted_at IS 'When the entry was deleted';
 COMMENT ON COLUMN directory.trash.is_partial IS
     'Whether a file of this item has lost its last version, so that it is missing or older than when it was deleted';
+COMMENT ON COLUMN directory.trash.is_moved IS
+    'Whether the entry was not deleted, but moved onto another file or to another space';
 COMMENT ON COLUMN directory.trash.ends_at IS 'When the entry is permanently deleted, with everything in it';
 
 -- Deleting a key in a bucket with versioning moves its file to the trash and adds two rows: one for the file, then

@@ -16,11 +16,13 @@ import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
 import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
+import apidrive.directory.move.Renames;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -37,6 +39,7 @@ public final class Change {
             INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner)
             SELECT space, ?, ?, now, COALESCE(?::timestamptz, now + make_interval(days => history_days)), ?
               FROM directory.space, (SELECT ?::timestamptz) AS given (now) WHERE space = ?""";
+    private static final String MARK_MOVED = "UPDATE directory.trash SET is_moved = true WHERE space = ? AND entry = ?";
 
     /**
      * A file or folder that is locked until this transaction ends.
@@ -166,6 +169,16 @@ public final class Change {
     }
 
     /**
+     * Leaves a locked entry in the trash after its bytes have moved onto another file or to another space. Its shares
+     * end.
+     */
+    public void leaveInTrash(Target source) throws SQLException {
+        moveToTrash(source);
+        Sql.run(connection, MARK_MOVED, source.space(), source.entry());
+        Renames.endShares(this, source.space(), source.entry());
+    }
+
+    /**
      * Deletes one version of a locked file for good. The newest of the others becomes the current one. Without any,
      * the file is deleted, and the result is false.
      */
@@ -260,13 +273,18 @@ public final class Change {
 
     /**
      * Writes a new file, or a new version of one that exists. If the name belongs to a file that the caller may not
-     * see, writes a new file with a number in its name. Throws FORBIDDEN, FILE_LOCKED, and what
-     * {@code condition} throws.
+     * see, writes a new file with a number in its name. A file that the caller has {@linkplain Renames just renamed}
+     * gets its name back. Throws FORBIDDEN, FILE_LOCKED, and what {@code condition} throws.
      */
     public WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition)
             throws SQLException {
         encryption.requireNames(folder.path().child(key));
-        Optional<EntryRows.Locked> existing = EntryRows.lock(connection, folder.space(), folder.last(), key);
+        Optional<Renames.Holder> holder = Renames.lockHolder(this, folder, key);
+        if (holder.filter(Renames.Holder::isRenamed).isPresent()) {
+            condition.require(Optional.empty());
+            return save(folder, key, holder.get(), draft);
+        }
+        Optional<EntryRows.Locked> existing = holder.map(Renames.Holder::row);
         if (existing.isPresent()) {
             Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
                     : PathLookup.find(connection, folder.path().child(key), caller).rights();
@@ -284,15 +302,47 @@ public final class Change {
         requireUnlocked(folder.space(), folder.path());
         FileVersion version = draft.version(1, now);
         String newKey = existing.isPresent() ? folder.path().child(freeName(folder, key)).key() : key;
-        Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(), newKey,
-                caller.uploader(folder.path()), caller.ownerId(folder.path()), version, caller.account());
+        Optional<Long> created = insertFile(folder, newKey, version);
         if (created.isEmpty()) {
             return write(folder, key, draft, condition);  // another transaction created it meanwhile
         }
-        rows.addEntry(folder.path(), key);
-        rows.addVersion(version);
-        addUsed(version.object().size());
         return new WrittenVersion(version, true, EntryPath.of(folder, newKey, created.get()));
+    }
+
+    /** Returns the number of the new file; empty if the key exists already. */
+    private Optional<Long> insertFile(Found folder, String key, FileVersion version) throws SQLException {
+        Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(), key,
+                caller.uploader(folder.path()), caller.ownerId(folder.path()), version, caller.account());
+        if (created.isPresent()) {
+            rows.addEntry(folder.path(), key);
+            rows.addVersion(version);
+            addUsed(version.object().size());
+        }
+        return created;
+    }
+
+    /**
+     * Gives a renamed file its name back, and a new version. A new file with the old bytes takes the backup's name,
+     * and the WebDAV properties, which follow a move (RFC 4918 §9.9.1).
+     */
+    private WrittenVersion save(Found folder, String key, Renames.Holder renamed, VersionDraft draft)
+            throws SQLException {
+        requireUnlocked(folder.space(), folder.path());
+        long file = renamed.row().entry();
+        FileVersion old = current(folder.space(), renamed.row(), key).orElseThrow();
+        move(file, folder, key);
+        EntryPath document = EntryPath.of(folder, key, file);
+        if (renamed.backupKey().isPresent()) {
+            String backupKey = renamed.backupKey().get();
+            long backup = insertFile(folder, backupKey, VersionDraft.of(old).version(1, now)).orElseThrow();
+            DeadProperties.move(connection, folder.space(), file, backup);
+            log(List.of(Event.of(Action.MOVE, document).from(EntryPath.of(folder, backupKey, file)),
+                    Event.of(Action.COPY, EntryPath.of(folder, backupKey, backup)).from(document)));
+        } else {
+            Renames.takeBack(this, folder.space(), file);
+            addUsed(Quota.usedBy(connection, folder.space(), file));
+        }
+        return new WrittenVersion(replace(folder, file, old, draft), true, document);
     }
 
     /**
@@ -376,7 +426,7 @@ public final class Change {
         rows.addRewrittenRows(deleted.rows());
     }
 
-    private Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {
+    Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {
         return entry.version().isEmpty() ? Optional.empty()
                 : FileRows.find(connection, space, entry.entry(), entry.version().get(), name);
     }

@@ -18,9 +18,11 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.history.History;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
+import apidrive.directory.move.Renames;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -277,36 +279,49 @@ public final class Directory {
         if (folder.entries().contains(source.entry())) {
             throw MALFORMED.because("a folder cannot be moved into itself");
         }
-        Optional<EntryRows.Locked> existing = EntryRows.lock(change.connection(), folder.space(), folder.last(),
-                newPath.key());
-        if (existing.isEmpty()) {
+        Optional<Renames.Holder> holder = Renames.lockHolder(change, folder, newPath.key())
+                .filter(found -> !found.isRenamed() || canBecomeVersion(source, found));
+        if (holder.isEmpty()) {
             if (source.folder() != folder.last()) {
                 folder.require(Right.ADD);
             }
             change.requireUnlocked(folder.space(), folder.path());
             FolderRows.requirePathsFit(change.connection(), source.space(), source.entry(), from, newPath);
             change.move(source.entry(), folder, newPath.key());
-        } else if (existing.get().entry() == source.entry()) {
+        } else if (holder.get().row().entry() == source.entry()) {
             return newPath;
         } else {
-            requireOverwrite(newPath, isOverwrite);
-            source.require(Right.READ, Right.DELETE);
-            change.write(folder, newPath.key(), VersionDraft.of(source.current().orElseThrow()),
-                    Precondition.NONE);
-            removeSource(change, source);
+            requireOverwrite(newPath, isOverwrite || holder.get().isRenamed());
+            moveOntoFile(change, source, folder, newPath.key(), holder.get());
         }
-        long moved = existing.map(EntryRows.Locked::entry).orElse(source.entry());
+        if (source.folder() == folder.last() && !from.isFolder() && !from.isPublic()) {
+            Renames.record(change, source.space(), source.entry());
+        }
+        long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
         change.log(Event.of(Action.MOVE, EntryPath.of(folder, newPath.key(), moved)).from(source.entryPath()));
         return newPath;
     }
 
-    /** Removes a file that was moved onto another. An editor's temporary file has no past for the trash to keep. */
-    private static void removeSource(Change change, Change.Target source) throws SQLException {
-        if (source.path().isPublic()
-                || History.isTemporary(change.connection(), source.space(), source.entry(), change.now())) {
+    /** Whether moving a file to the old name of a renamed one is a save. Renaming a file back is none. */
+    private static boolean canBecomeVersion(Change.Target source, Renames.Holder renamed) {
+        return renamed.row().entry() != source.entry() && source.rights().has(Right.READ)
+                && source.rights().has(Right.DELETE);
+    }
+
+    /** Makes a file a new version of another. The source's past stays in the trash; a new public file has none. */
+    private static void moveOntoFile(Change change, Change.Target source, Found folder, String key,
+            Renames.Holder holder) throws SQLException {
+        source.require(Right.READ, Right.DELETE);
+        FileVersion moved = source.current().orElseThrow();
+        FileVersion old = change.current(folder.space(), holder.row(), key).orElseThrow();
+        change.write(folder, key, VersionDraft.of(moved).orMediaTypeOf(old), Precondition.NONE);
+        if (holder.isRenamed()) {
+            DeadProperties.move(change.connection(), source.space(), source.entry(), holder.row().entry());
+        }
+        if (source.path().isPublic() && moved.number() == 1) {
             change.delete(source.space(), source.entry());
         } else {
-            change.moveToTrash(source);
+            change.leaveInTrash(source);
         }
     }
 

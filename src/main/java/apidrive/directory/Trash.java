@@ -29,7 +29,7 @@ import apidrive.directory.right.Right;
 public final class Trash {
     /** Lists only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > ? AND entry > ?
                AND (? AND COALESCE(moved_at, deleted_at) > ?
@@ -52,8 +52,10 @@ public final class Trash {
      * @param number    the entry's number, which {@link #restore} needs
      * @param path      its path before it was deleted
      * @param isPartial whether files are missing, or older than they were then
+     * @param isMoved   whether it was not deleted, but moved onto another file or to another space
      */
-    public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt, boolean isPartial) {
+    public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt, boolean isPartial,
+            boolean isMoved) {
     }
 
     private final Directory directory;
@@ -156,7 +158,7 @@ public final class Trash {
     private static Item item(String space, ResultSet row) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
-                Instants.instant(row, 4), row.getBoolean(6));
+                Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7));
     }
 
     private Item item(String space, long number, Caller caller) {

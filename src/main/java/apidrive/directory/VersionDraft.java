@@ -38,6 +38,17 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
         return new VersionDraft(content, object, encrypted, metadata, stat.or(defaults));
     }
 
+    /** Returns the draft with the media type of a version if it has none, as is usual for a temporary file. */
+    public VersionDraft orMediaTypeOf(FileVersion version) {
+        Label own = object.label();
+        if (!own.mediaType().equals(Label.OCTETS)) {
+            return this;
+        }
+        Label label = new Label(version.object().label().mediaType(), own.fileName(), own.headers());
+        return new VersionDraft(content, new StoredObject(object.root(), object.size(), object.digests(), label),
+                encrypted, metadata, stat);
+    }
+
     /**
      * Whether the draft has the bytes of a version, and loses nothing that may be needed to read them, such as a
      * Content-Encoding, or the key of a client's encryption in the metadata.

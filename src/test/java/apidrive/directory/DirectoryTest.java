@@ -136,7 +136,7 @@ class DirectoryTest {
                     actual = outcome(() -> trash.add(file(from), CALLER, Precondition.NONE));
                     if (actual.equals("done")) {
                         List<Trash.Item> items = trash.items("public", CALLER, 0, PageLimit.STREAMED).items();
-                        items.stream().filter(item -> !trashed.containsKey(item.number()))
+                        items.stream().filter(item -> !item.isMoved() && !trashed.containsKey(item.number()))
                                 .forEach(item -> trashed.put(item.number(), taken));
                     }
                 }

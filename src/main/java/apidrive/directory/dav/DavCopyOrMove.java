@@ -3,18 +3,13 @@ package apidrive.directory.dav;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Optional;
 
-import apidrive.common.sql.Sql;
-import apidrive.common.tree.Label;
 import apidrive.directory.Action;
-import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -37,10 +32,6 @@ import apidrive.directory.right.Right;
  */
 public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, FilePath to,
         Optional<FilePath> replaced, Precondition condition, Precondition toCondition) {
-    private static final String RESTORE_TYPE = """
-            UPDATE directory.version SET media_type = ?
-             WHERE space = ? AND entry = ? AND version >= ? AND media_type = ?""";
-
     /** Throws FORBIDDEN if one path contains the other. */
     public DavCopyOrMove {
         if (from.contains(to) || replaced.filter(path -> path.contains(from)).isPresent()) {
@@ -57,10 +48,9 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
     public void move() {
         replace(change -> {
             if (isNewVersion()) {
-                moveOntoFile(change);
-            } else {
-                Directory.move(change, from, to, condition, false);
+                DeadProperties.copy(change, from, to);
             }
+            Directory.move(change, from, to, condition, isNewVersion());
         });
     }
 
@@ -102,15 +92,5 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
             }
             step.on(change);
         });
-    }
-
-    /** The file keeps its media type if the source has none, as is usual for a temporary file. */
-    private void moveOntoFile(Change change) throws SQLException {
-        Found file = PathLookup.require(change.connection(), to, caller);
-        FileVersion old = FileLookup.current(change.connection(), file);
-        DeadProperties.copy(change, from, to);
-        Directory.move(change, from, to, condition, true);
-        Sql.run(change.connection(), RESTORE_TYPE, old.object().label().mediaType(), file.space(), file.last(),
-                old.number(), Label.OCTETS);
     }
 }

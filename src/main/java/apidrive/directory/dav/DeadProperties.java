@@ -39,6 +39,7 @@ public final class DeadProperties {
              WHERE saved.properties <> (saved.properties - ?::text[]) || excluded.properties
             RETURNING octet_length(properties::text)""";
     private static final String DELETE = "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
+    private static final String MOVE = "UPDATE directory.dead_properties SET entry = ? WHERE space = ? AND entry = ?";
     /** Walks down the copy, and finds the original of each entry by its key. */
     private static final String PAIRS = """
             WITH RECURSIVE pair (space, entry, copy_space, copy) AS (
@@ -107,6 +108,12 @@ public final class DeadProperties {
                 copy(change, original, copy);
             }
         });
+    }
+
+    /** Passes the properties of a file to another, which loses its own. Checks no rights. */
+    public static void move(Connection connection, int space, long from, long to) throws SQLException {
+        Sql.run(connection, DELETE, space, to);
+        Sql.run(connection, MOVE, to, space, from);
     }
 
     /** Gives a copy, and everything in it, the properties of the original. Checks no right to the copy. */

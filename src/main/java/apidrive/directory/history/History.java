@@ -83,13 +83,6 @@ public final class History {
              WHERE needed > ? ORDER BY needed DESC LIMIT ?""";
     private static final String OWNED =
             "SELECT FROM directory.space WHERE name = ? AND 'account ' || account = ANY (?)";
-    /** Finder and Windows create each file empty, and then write it. */
-    private static final String IS_TEMPORARY = """
-            SELECT FROM directory.entry AS file
-             WHERE space = ? AND entry = ? AND created_at > ?::timestamptz - interval '1 minute' AND NOT EXISTS (
-                   SELECT FROM directory.version AS older
-                    WHERE space = file.space AND entry = file.entry AND version < file.version
-                      AND (SELECT size > 0 FROM directory.content WHERE content = older.content))""";
     private static final String MARK_PARTIAL = """
             WITH ended AS (DELETE FROM directory.right WHERE space = ? AND entry = ?)
             UPDATE directory.trash SET is_partial = true WHERE space = ? AND entry = ? AND NOT is_partial""";
@@ -123,11 +116,6 @@ public final class History {
             throw FORBIDDEN.because("only the owner can delete versions and the trash for good, after signing in with "
                     + "their password; a share, token, app password or key is not enough");
         }
-    }
-
-    /** Whether a file is less than a minute old, and has had no other bytes than its current ones. */
-    public static boolean isTemporary(Connection connection, int space, long file, Instant now) throws SQLException {
-        return Sql.first(connection, IS_TEMPORARY, row -> true, space, file, now).isPresent();
     }
 
     /**

@@ -208,6 +208,29 @@ class DavTest {
     }
 
     @Test
+    void saving_by_renaming_like_word_and_emacs_keeps_id_versions_shares_and_type() {
+        share(browser, file, "With", "bob", "Rights", List.of("read"));
+        String id = browser.get(FILES + file + "?info").one("Id");
+
+        ada.write(folder + "new", "second");
+        assertThat(transfer(ada, "MOVE", file, folder + "old")).isEqualTo(201);
+        assertThat(transfer(ada, "MOVE", folder + "new", file)).isEqualTo(201);
+        assertThat(ada.status("DELETE", folder + "old")).isEqualTo(204);
+        assertThat(bob.read(file)).isEqualTo("second");
+        assertThat(property(ada, file, "getcontenttype")).containsExactly("text/plain");
+        for (String text : List.of("third", "fourth")) {
+            transfer(ada, "MOVE", file, file + "~");
+            assertThat(ada.write(file, text)).isEqualTo(201);
+            assertThat(bob.read(file)).isEqualTo(text);
+        }
+
+        assertThat(ada.read(file + "~")).isEqualTo("third");
+        assertThat(bob.status("GET", file + "~")).isEqualTo(404);
+        assertThat(browser.read(FILES + "ada/?version=1&id=" + id)).isEqualTo("first");
+        assertThat(list(ada, folder)).containsExactly("a.txt", "a.txt%7E");
+    }
+
+    @Test
     void deleted_files_and_replaced_folders_go_to_the_trash() {
         Stream.of("old/a", "new/b").forEach(path -> browser.write(FILES + folder + path, path));
 

@@ -1,0 +1,68 @@
+package apidrive.directory.move;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.directory.Precondition.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+
+import org.junit.jupiter.api.Test;
+
+class RenamesTest extends RowsOnly {
+    @Test
+    void a_save_keeps_the_document_and_its_earlier_places() {
+        put(ada, "ada/a", 1, 2);
+        long id = id(ada, "ada/a");
+
+        for (long size = 3; size <= 4; size++) {
+            move(ada, "ada/a", "ada/a~");
+            put(ada, "ada/a", size);
+        }
+
+        assertThat(id(ada, "ada/a")).isEqualTo(id);
+        assertThat(sizes(ada, "ada/a")).containsExactly(4L, 3L, 2L, 1L);
+        assertThat(sizes(ada, "ada/a~")).containsExactly(3L, 2L);
+        assertThat(used("ada")).isEqualTo(7);
+        assertThat(items(ada)).isEmpty();
+        assertThat(runner.rows("SELECT key FROM directory.place WHERE entry = ? ORDER BY since",
+                row -> row.getString(1), id)).containsExactly("a", "a~", "a", "" + id);
+    }
+
+    @Test
+    void a_pause_a_deletion_a_move_or_another_person_makes_a_new_file() {
+        for (String name : new String[] {"late", "deleted", "moved", "other", "back"}) {
+            put(ada, "ada/f/" + name, 1);
+        }
+        share(ada, "ada/f/", bob);
+        move(ada, "ada/f/late", "ada/f/late~");
+        passed = Duration.ofSeconds(61);
+        move(ada, "ada/f/deleted", "ada/f/deleted~");
+        trash.add(path("ada/f/deleted~"), ada, NONE);
+        move(ada, "ada/f/moved", "ada/moved");
+        move(bob, "ada/f/other", "ada/f/other~");
+        move(ada, "ada/f/back", "ada/f/back~");
+        move(ada, "ada/f/back~", "ada/f/back");
+
+        for (String name : new String[] {"late", "deleted", "moved", "other", "back~"}) {
+            long before = database.number("SELECT max(entry) FROM directory.entry");
+            put(name.equals("back~") ? bob : ada, "ada/f/" + name, 2);
+            assertThat(id(ada, "ada/f/" + name)).as(name).isGreaterThan(before);
+        }
+        assertThat(sizes(ada, "ada/f/back")).containsExactly(1L);
+    }
+
+    @Test
+    void a_file_that_is_moved_onto_another_keeps_its_versions_and_loses_its_shares() {
+        put(ada, "ada/a", 1);
+        put(ada, "ada/b", 2);
+        share(ada, "ada/a", bob);
+
+        move(ada, "ada/a", "ada/b");
+        trash.restore("ada", items(ada).get(0).number(), ada);
+
+        assertThat(sizes(ada, "ada/a")).containsExactly(1L);
+        assertThat(sizes(ada, "ada/b")).containsExactly(1L, 2L);
+        assertThatThrownBy(() -> sizes(bob, "ada/a")).matches(FILE_NOT_FOUND::matches);
+    }
+}

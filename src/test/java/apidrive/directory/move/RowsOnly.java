@@ -1,0 +1,111 @@
+package apidrive.directory.move;
+
+import static apidrive.directory.Precondition.NONE;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
+import apidrive.directory.PrivateContent;
+import apidrive.directory.Spaces;
+import apidrive.directory.Trash;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.share.Shares;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+
+/** A directory without a node, so contents are only rows. Ada and Bob have 1,000 bytes. Paths begin with a space. */
+abstract class RowsOnly {
+    static final Audit.Actor ADMIN = new Audit.Actor("test", null);
+    static final Duration WINDOW = Duration.ofDays(2);
+
+    final TestDatabase database = TestDatabase.migrated();
+    final Database runner = new Database(database.runner());
+    volatile Duration passed = Duration.ZERO;
+    final Directory directory =
+            new Directory(runner, () -> NodeId.LOWEST, () -> Instant.now().plus(passed), WINDOW, () -> { });
+    final Listing listing = new Listing(runner);
+    final Trash trash = new Trash(directory, runner);
+    final Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
+    final Caller ada = person("ada");
+    final Caller bob = person("bob");
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    Caller person(String name) {
+        UUID account = new Accounts(runner)
+                .create(Accounts.Draft.person(name, Optional.empty(), Optional.empty()), ADMIN).id();
+        new Spaces(runner).setQuota(name, Optional.of(1_000L), ADMIN);
+        return new Caller(name, "127.0.0.1/32", false, Optional.of(account), Optional.empty(), List.of());
+    }
+
+    /** Writes a version for each size. Versions of equal size have equal bytes. */
+    void put(Caller caller, String file, long... sizes) {
+        for (long size : sizes) {
+            ObjectDigests digests = new ObjectDigests("0".repeat(40), "%064x".formatted(size), "0".repeat(128));
+            ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
+            directory.put(path(file), caller, NONE, new VersionDraft(directory.newPin(),
+                    new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE),
+                    Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), Map.of()));
+        }
+    }
+
+    void move(Caller caller, String from, String to) {
+        directory.move(path(from), path(to), caller, NONE, true);
+    }
+
+    /** Gives a person all rights. */
+    void share(Caller owner, String path, Caller with) {
+        Rights rights = path(path).isFolder() ? Rights.ALL : new Rights(Set.of(Right.SEE, Right.READ));
+        shares.create(new Shares.Grant(path(path), rights, Optional.empty()),
+                Subjects.account(with.account().orElseThrow()), owner);
+    }
+
+    /** The sizes of the versions that the caller gets, the current one first. */
+    List<Long> sizes(Caller caller, String file) {
+        return listing.versions(path(file), caller, Integer.MAX_VALUE, PageLimit.ofAnswer(100)).items().stream()
+                .map(one -> one.version().object().size()).toList();
+    }
+
+    long id(Caller caller, String path) {
+        return listing.find(path(path), caller).last();
+    }
+
+    List<Trash.Item> items(Caller owner) {
+        return trash.items(owner.name(), owner, 0, PageLimit.ofAnswer(100)).items();
+    }
+
+    long used(String space) {
+        return database.number("SELECT used FROM directory.space WHERE name = '%s'".formatted(space));
+    }
+
+    static FilePath path(String path) {
+        return FilePath.parse(path.split("/")[0], path.split("/", 2)[1]);
+    }
+}
