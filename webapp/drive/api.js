@@ -4,17 +4,32 @@
 import { isFolder, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { send } from '../shared/http.js';
+import { isFragile } from '../shared/names.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { decryptEntries, stored } from './encrypted.js';
 
 const FOLDER_PAGE = 10_000; // entries; the most that may be asked for. A page also ends by its size
+const REFUSALS = [400, 414, 431]; // with which a web server refuses a path
 const TRASH_PAGE = 1_000;
 const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif)\b/;
 
-export const fileUrl = (item, query) => `${urlOf(item)}?${Object.entries(query)
-  .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
+const ids = new Map(); // of the listed items whose paths are fragile, by urlOf
+
+/** Names an item by its id if a web server may refuse its path. */
+export function fileUrl(item, query) {
+  const id = ids.get(urlOf(item));
+  return `${urlOf(id ? { ...item, Path: '' } : item)}?${Object.entries(id ? { ...query, id } : query)
+    .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
+}
+
+/** Lets fileUrl use the id of an item from a listing or a search. */
+export function rememberId(item) {
+  if (isFragile(item.Path) && !isEncrypted(item)) {
+    ids.set(urlOf(item), item.Id);
+  }
+}
 
 const request = async (method, item, query) => send(method, fileUrl(await stored(item), query));
 
@@ -29,12 +44,20 @@ export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path
 
 /** Returns {items, Rights, unreadable}; the last counts the names that cannot be decrypted. */
 export async function listFolder(folder) {
-  const { Entries, Rights } = await allPages(folder, { limit: FOLDER_PAGE });
+  const list = () => allPages(folder, { limit: FOLDER_PAGE });
+  const { Entries, Rights } = await list().catch(async (failure) => {
+    if (!isFragile(folder.Path) || !REFUSALS.includes(failure.status)) {
+      throw failure;
+    }
+    await listFolder(parentOf(folder)); // finds the id
+    return list();
+  });
   const readable = await decryptEntries(folder, Entries, 'Name');
   const items = withoutFinderFiles(readable);
   for (const item of items) {
     const key = item.Kind === 'folder' ? `${item.Name}/` : item.Name;
     Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, Rights });
+    rememberId(item);
   }
   return { items, Rights, unreadable: Entries.length - readable.length };
 }
@@ -51,9 +74,18 @@ export const info = (file) => request('GET', file, { info: true });
 export const versions = async (file) => (await allPages(file, { versions: true })).Entries
   .map((version) => (isEncrypted(file) ? { ...version, Size: plainSize(version.Size) } : version));
 
-export const move = async (item, to) => request('POST', item, { move: (await stored(to)).Path, space: to.Space });
+export async function move(item, to) {
+  const moved = await request('POST', item, { move: (await stored(to)).Path, space: to.Space });
+  ids.delete(urlOf(to));
+  rememberId({ ...to, Id: to.Space === item.Space ? ids.get(urlOf(item)) : undefined });
+  ids.delete(urlOf(item));
+  return moved;
+}
 
-export const copy = async (item, to) => request('POST', item, { copy: (await stored(to)).Path, space: to.Space });
+export async function copy(item, to) {
+  ids.delete(urlOf(to));
+  return request('POST', item, { copy: (await stored(to)).Path, space: to.Space });
+}
 
 export const restoreVersion = async (file, version) => request('POST', file,
   { copy: (await stored(file)).Path, version, overwrite: true });
@@ -73,7 +105,7 @@ export async function downloadUrl(items) {
   }
   const folder = parentOf(items[0]);
   const { Query } = await send('POST', fileUrl(folder, { zip: true }), { Names: items.map(keyInParent) });
-  return `${urlOf(folder)}?${Query}`;
+  return `${fileUrl(folder, {})}&${Query}`;
 }
 
 async function allPages(item, query) {

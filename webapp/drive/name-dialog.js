@@ -43,8 +43,8 @@ export function askNewFolder(parent) {
 }
 
 function checked(name) {
-  if (/[/\\\p{Cc}]/u.test(name)) {
-    throw new Error('A name cannot contain / or \\ or control characters. Leave them out.');
+  if (name.includes('/')) {
+    throw new Error('A name cannot contain /. Leave it out.');
   }
   if (/^\.{0,2}$/.test(name)) {
     throw new Error('A name needs more than spaces or dots.');

@@ -7,7 +7,7 @@ import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
 import { HISTORY_CUT } from '../shared/usage.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
-import { info, listFolder, listTrash } from './api.js';
+import { info, listFolder, listTrash, rememberId } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { lockedView } from './locked.js';
 
@@ -90,6 +90,7 @@ function emptyFolder(folder) {
 async function search(accountLoaded, names) {
   const text = names.join('/');
   const found = await send('GET', drive(`search?q=${encodeURIComponent(text)}&limit=${MOST_RESULTS}`));
+  found.Entries.forEach(rememberId);
   return { title: `Results for “${text}”`, column: LOCATION,
     items: withoutFinderFiles(found.Entries).map((entry) => ({ ...entry, key: keyOf(entry) })),
     about: !found.IsComplete && 'There may be more. Type more of the name to find them.',

@@ -12,6 +12,7 @@ import { withoutFinderFiles } from '../shared/finder.js';
 import { button, confirmAction } from '../shared/forms.js';
 import { HttpError, encodePath, send } from '../shared/http.js';
 import { fileTile, folderTile, icon } from '../shared/icons.js';
+import { isFragile } from '../shared/names.js';
 import { empty, head, pageCard, paged, row } from '../shared/parts.js';
 import { bytes, date, plural } from '../shared/format.js';
 import { preview } from '../shared/preview.js';
@@ -131,9 +132,10 @@ function entryRow(source, place, entry) {
   if (!isFile(entry)) {
     return row({ tile: folderTile(), name: entry.Name, href: `#${place}/` });
   }
+  const download = isFragile(decodeURIComponent(place)) ? `?download&id=${entry.Id}` : `${place}?download`;
   return row({ tile: fileTile(entry.Name), name: entry.Name, href: `#${place}`,
     about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}` },
-    source.rights.includes('read') && el('a', { class: 'button only', href: `${source.url}${place}?download`,
+    source.rights.includes('read') && el('a', { class: 'button only', href: source.url + download,
       download: entry.Name,
       title: 'Download', 'aria-label': `Download: ${entry.Name}` }, icon('download')));
 }

@@ -4,6 +4,7 @@ const FORBIDDEN = /[<>:"\\|?*]/;
 const CONTROL = /[\u0000-\u001f]/;
 const DEVICE = /^(con|prn|aux|nul|(?:com|lpt)[1-9¹²³]) *(?:\.|$)/i;
 const MAX_LENGTH = 255; // UTF-16 code units, in NTFS
+const MAX_URL_PATH = 4_000; // half of the 8 KiB that web servers allow for all headers
 
 /** Says why Windows cannot store a file or folder with this name; null if it can. */
 export function windowsWarning(name) {
@@ -22,3 +23,6 @@ export const pathWarning = (path) => path.split('/').map(windowsWarning).find(Bo
 
 /** Turns "plans/cv.pdf" and 2 into "plans/cv (2).pdf". */
 export const numbered = (path, number) => path.replace(/(?<=[^/])(\.[^./]+)?$/, ` (${number})$1`);
+
+/** Whether a web server may refuse this path in a URL, unless it is configured as in ops/. */
+export const isFragile = (path) => /[\\%\p{Cc}]|\/\//u.test(path) || encodeURIComponent(path).length > MAX_URL_PATH;

@@ -67,8 +67,9 @@ class PackagesTest {
     static final ArchRule THE_CLIENT_IMPORTS_ONLY_COMMON = classes()
             .that().resideInAPackage("apidrive.client..")
             .should().onlyDependOnClassesThat().resideInAnyPackage("apidrive.client..", "apidrive.common.manifest",
-                    "apidrive.common.tree", "apidrive.common.placement", "apidrive.common.wire", "apidrive.common.net",
-                    "apidrive.common.problem", "apidrive.common.job", "apidrive.common.batch", "java..",
+                    "apidrive.common.name", "apidrive.common.tree", "apidrive.common.placement",
+                    "apidrive.common.wire", "apidrive.common.net", "apidrive.common.problem", "apidrive.common.job",
+                    "apidrive.common.batch", "java..",
                     "javax.crypto..", "javax.net..", "javax.xml.stream..", "picocli..", "com.fasterxml.jackson..");
 
     /** The launcher runs with few libraries; the classes of a node are loaded later, from the WAR. */

@@ -9,6 +9,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
+import apidrive.client.cli.Table;
 import apidrive.client.cli.Version;
 import apidrive.client.crypto.EncryptionCommand;
 import apidrive.client.desktop.DesktopCommand;
@@ -83,12 +84,13 @@ public final class ApiDriveCommand {
         commands.setParameterExceptionHandler((error, arguments) -> {
             CommandLine command = error.getCommandLine();
             UnmatchedArgumentException.printSuggestions(error, command.getErr());
-            command.getErr().println("apidrive: " + error.getMessage() + " (see '"
+            command.getErr().println("apidrive: " + Table.printable(error.getMessage()) + " (see '"
                     + command.getCommandSpec().qualifiedName() + " --help')");
             return ExitCode.USAGE;
         });
         commands.setExecutionExceptionHandler((failure, command, parsed) -> {
-            command.getErr().println("apidrive: " + (failure.getMessage() == null ? failure : failure.getMessage()));
+            command.getErr().println("apidrive: "
+                    + Table.printable(failure.getMessage() == null ? failure.toString() : failure.getMessage()));
             return failure instanceof CommandFailure known ? known.exitCode() : ExitCode.FAILED;
         });
         return commands;

@@ -24,6 +24,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Prompt;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Table;
 import apidrive.client.files.Link;
 import apidrive.client.files.LinkDownload;
 import apidrive.client.http.Http;
@@ -31,10 +32,10 @@ import apidrive.client.http.Reachability;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.Login;
 import apidrive.common.manifest.ChunkedFile;
-import apidrive.common.manifest.FileName;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
 import apidrive.common.manifest.PartialFile;
+import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -127,7 +128,7 @@ final class GetCommand implements Callable<Integer> {
 
     private static Path localName(String name) {
         try {
-            return FileName.of(name);
+            return FileName.local(name);
         } catch (ProblemException e) {
             throw new CommandFailure(ExitCode.FAILED, e.detail() + "; choose a name with --out");
         }
@@ -155,7 +156,8 @@ final class GetCommand implements Callable<Integer> {
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
         String text = isNew ? Progress.bytes(bytes) + " in " + Progress.duration(took) : "already downloaded";
         report.addResult(new Document().with("File", target.toString()).with("Name", download.name())
-                .with("Bytes", bytes).with("Seconds", took.toNanos() / 1e9), target + ": " + text, ExitCode.DONE);
+                .with("Bytes", bytes).with("Seconds", took.toNanos() / 1e9),
+                Table.printable(target + ": " + text), ExitCode.DONE);
     }
 
     /** Numbers the files of a link that have the same name: a.txt, 2-a.txt. */
@@ -175,7 +177,7 @@ final class GetCommand implements Callable<Integer> {
                 throw new FileAlreadyExistsException(target.toString());
             }
             report.addResult(result(manifest, target, manifest.length(), 0, startNanos),
-                    target + ": already downloaded", ExitCode.DONE);
+                    Table.printable(target + ": already downloaded"), ExitCode.DONE);
             return;
         }
         requireParent(target);
@@ -200,7 +202,7 @@ final class GetCommand implements Callable<Integer> {
             }
             long bytes = partialFile.writtenBytes();
             report.addResult(result(manifest, target, bytes, fetched, startNanos),
-                    target + ": " + Progress.bytes(bytes) + " in "
+                    Table.printable(target + ": ") + Progress.bytes(bytes) + " in "
                     + manifest.count() + " chunks from " + manifest.endpoints().size() + " servers in "
                     + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos)), ExitCode.DONE);
         }

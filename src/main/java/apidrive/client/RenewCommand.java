@@ -13,6 +13,7 @@ import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
@@ -75,7 +76,8 @@ final class RenewCommand implements Callable<Integer> {
     }
 
     private static String text(Manifest manifest, LeaseRenewer renewer) {
-        String text = manifest.name() + ": " + renewer.copies() + " copies of " + renewer.chunks() + " of "
+        String text = Table.printable(manifest.name()) + ": " + renewer.copies() + " copies of "
+                + renewer.chunks() + " of "
                 + manifest.count() + " chunks renewed";
         text += renewer.earliest().map(until -> ", kept at least until " + until).orElse("");
         if (renewer.renewedElsewhere() > 0) {

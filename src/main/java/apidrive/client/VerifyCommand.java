@@ -15,6 +15,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
+import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
@@ -100,7 +101,7 @@ final class VerifyCommand extends Subcommand {
 
     private String text(Manifest manifest, ReplicaCounter counter, Map<Integer, Integer> histogram,
             List<Integer> worst) {
-        StringBuilder text = new StringBuilder(manifest.name() + ": " + manifest.count() + " chunks");
+        StringBuilder text = new StringBuilder(Table.printable(manifest.name()) + ": " + manifest.count() + " chunks");
         histogram.forEach((live, chunks) -> text.append(String.format("%n  %d with %d live %s", chunks, live,
                 live == 1 ? "copy" : "copies")));
         counter.counts().forEach(count -> text.append(String.format("%n  %s: %d live, %d missing", count.server(),

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.common.name.FileName;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
@@ -370,12 +371,12 @@ public final class Change {
 
     private String freeName(Found folder, String name) throws SQLException {
         for (int number = 2; number <= MAX_NUMBERED; number++) {
-            String numbered = FilePath.numbered(name, number);
+            String numbered = FileName.numbered(name, number);
             if (EntryRows.find(connection, folder.space(), folder.last(), numbered).isEmpty()) {
                 return numbered;
             }
         }
-        return FilePath.numbered(name, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
+        return FileName.numbered(name, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
     }
 
     /**

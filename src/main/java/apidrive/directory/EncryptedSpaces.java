@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
@@ -153,7 +154,7 @@ public final class EncryptedSpaces {
     }
 
     private static int find(Connection connection, String name, UUID account) throws SQLException {
-        FilePath.requireCharacters(name);
+        FileName.requireCharacters(name);
         return Sql.first(connection, FIND, row -> row.getInt(1), name, account, account)
                 .orElseThrow(() -> NOT_FOUND.because("you have no space '" + name + "'"));
     }

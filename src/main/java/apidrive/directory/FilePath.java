@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.EncryptedForm;
@@ -18,7 +19,6 @@ import apidrive.common.wire.EncryptedForm;
  *             empty for the top folder
  */
 public record FilePath(String space, List<String> keys) {
-    static final int MAX_NAME_BYTES = 1_024;
     static final int MAX_NAMES = 100;
     /** Of a whole path in UTF-8, without the space and without the slash after a folder. Linux allows as many. */
     static final int MAX_BYTES = 4_096;
@@ -33,7 +33,7 @@ public record FilePath(String space, List<String> keys) {
         if (isTooLong(keys)) {
             throw tooLong("the path is too long", keys);
         }
-        requireCharacters(space);
+        FileName.requireCharacters(space);
         keys = List.copyOf(keys);
     }
 
@@ -44,24 +44,11 @@ public record FilePath(String space, List<String> keys) {
         while (from < path.length() && keys.size() <= MAX_NAMES) {  // a megabyte of slashes would take 50 MB
             int slash = path.indexOf('/', from);
             int to = slash < 0 ? path.length() : slash;
-            requireName(path.substring(from, to));
+            FileName.require(path.substring(from, to));
             keys.add(path.substring(from, slash < 0 ? to : to + 1));
             from = to + 1;
         }
         return new FilePath(space, keys);
-    }
-
-    /**
-     * Throws MALFORMED if a file or folder cannot have this name. {@link FolderWalk} uses U+10FFFF as an upper bound.
-     */
-    private static void requireName(String name) {
-        if (name.equals(".") || name.equals("..")) {
-            throw MALFORMED.because("'" + name + "' cannot be the name of a file or folder");
-        }
-        if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-            throw MALFORMED.because("a name has at most " + MAX_NAME_BYTES + " bytes");
-        }
-        requireCharacters(name);
     }
 
     private static boolean isTooLong(List<String> keys) {
@@ -76,13 +63,6 @@ public record FilePath(String space, List<String> keys) {
         return MALFORMED.because(reason + ": a name and the names of all folders above it have at most " + MAX_BYTES
                 + " bytes together" + (isEncrypted ? ", after encryption has added a third and about 60 bytes to each"
                 : "") + "; use shorter names or fewer folders");
-    }
-
-    /** Throws MALFORMED if {@code text}, a name or a part of one, contains a forbidden character. */
-    public static void requireCharacters(String text) {
-        if (text.indexOf('\0') >= 0 || text.codePoints().anyMatch(point -> point == Character.MAX_CODE_POINT)) {
-            throw MALFORMED.because("a name contains neither U+0000 nor U+10FFFF");
-        }
     }
 
     /** Whether a space has no owner. Its bytes are not encrypted, so clients can also read them by their hashes. */
@@ -109,13 +89,6 @@ public record FilePath(String space, List<String> keys) {
             return to.asFolder();
         }
         return to.isFolder() ? to.child(key()) : to;
-    }
-
-    /** Returns {@code a (2).txt} for {@code a.txt} and 2; only {@code (2)} if the name would be too long. */
-    public static String numbered(String name, long number) {
-        int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
-        String numbered = name.substring(0, dot) + " (" + number + ")" + name.substring(dot);
-        return numbered.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES ? "(" + number + ")" : numbered;
     }
 
     /** Whether this is the top folder of the space. */

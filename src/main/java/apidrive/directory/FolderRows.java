@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.Quota;
@@ -66,7 +67,7 @@ final class FolderRows {
                                             OR key <> '' AND bytes + octet_length(rtrim(key, '/')) > %2$s)
                                      LIMIT 1) AS beyond
              WHERE names >= %1$s OR bytes + %3$s > %2$s
-             LIMIT 1""".formatted(FilePath.MAX_NAMES, FilePath.MAX_BYTES, FilePath.MAX_NAME_BYTES);
+             LIMIT 1""".formatted(FilePath.MAX_NAMES, FilePath.MAX_BYTES, FileName.MAX_BYTES);
     private static final String COPY = BELOW + """
             ,
             numbered AS MATERIALIZED (

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -85,13 +86,6 @@ final class FolderWalk {
             String name = isFolder ? key.substring(0, key.length() - 1) : key;
             return new Child(key, new Entry(row.getLong(1), above + name, Instants.instant(row, 3),
                     isFolder ? Optional.empty() : Optional.of(FileRows.version(row, name))));
-        }, space, folder, after, prefix, upperBound(prefix), children.wanted());
-    }
-
-    /**
-     * The upper bound of all keys that begin with {@code prefix}. No name contains U+10FFFF, the highest character.
-     */
-    private static String upperBound(String prefix) {
-        return prefix + Character.toString(Character.MAX_CODE_POINT);
+        }, space, folder, after, prefix, prefix + FileName.AFTER_ALL, children.wanted());
     }
 }

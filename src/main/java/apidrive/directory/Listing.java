@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -68,12 +69,12 @@ public final class Listing {
 
     /** Returns the caller's rights to a file or folder that the caller may see. */
     public Rights rights(FilePath path, Caller caller) {
-        return find(path, caller).rights();
+        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).rights();
     }
 
-    /** Finds a file or folder that the caller may see. */
-    public Found find(FilePath path, Caller caller) {
-        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller));
+    /** Returns the {@linkplain Entry#id id} of a file or folder that the caller may see. */
+    public long id(FilePath path, Caller caller) {
+        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).last();
     }
 
     /** Returns the path of the file or folder with this {@linkplain Entry#id id}, at or below {@code within}. */
@@ -127,7 +128,7 @@ public final class Listing {
 
     private static Page<Entry> page(Connection connection, FilePath folder, Caller caller,
             Query query) throws SQLException {
-        FilePath.requireCharacters(query.prefix());
+        FileName.requireCharacters(query.prefix());
         PathLookup.require(connection, folder, caller);
         int slash = query.prefix().lastIndexOf('/') + 1;
         String above = query.prefix().substring(0, slash);

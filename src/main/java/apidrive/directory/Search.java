@@ -6,6 +6,7 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
@@ -110,14 +112,14 @@ public final class Search {
     }
 
     /**
-     * Returns a page of the entries whose name contains the text, ignoring case. If the search times out, the page has
-     * the matches so far, and says that there may be more. Throws MALFORMED.
+     * Returns a page of the entries whose name contains the text, ignoring case, in composed or decomposed Unicode.
+     * If the search times out, the page has the matches so far, and says that there may be more. Throws MALFORMED.
      */
     public Page<Match> find(String text, Caller caller, int limit) {
         if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
             throw MALFORMED.because("the text to search for must have 1 to " + MAX_TEXT_LENGTH + " characters");
         }
-        FilePath.requireCharacters(text);
+        FileName.requireCharacters(text);
         if (text.contains("/")) {
             return Page.empty();  // no name contains a slash, but the key of each folder does
         }
@@ -176,12 +178,16 @@ public final class Search {
             return List.of();
         }
         String space = place.path().space();
-        Array patterns = connection.createArrayOf("text", likePatterns(text).toArray());
+        List<String> forms = Stream.of(text, Normalizer.normalize(text, Normalizer.Form.NFC),
+                Normalizer.normalize(text, Normalizer.Form.NFD)).distinct().toList();  // a Mac writes names in NFD
+        Array patterns = connection.createArrayOf("text",
+                forms.stream().flatMap(form -> likePatterns(form).stream()).toArray());
+        String regex = forms.stream().map(Search::regex).collect(Collectors.joining("|"));
         return place.path().isTop()
-                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), patterns, regex(text),
+                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), patterns, regex,
                         place.space(), limit)
                 : Sql.rows(connection, IN_SHARE, row -> match(space, row), place.space(), place.last(), place.space(),
-                        patterns, regex(text), limit);
+                        patterns, regex, limit);
     }
 
     private static Match match(String space, ResultSet row) throws SQLException {

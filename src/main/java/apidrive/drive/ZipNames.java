@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
+import apidrive.common.name.FileName;
 import apidrive.directory.FilePath;
 
 /** Names the entries of one zip file, so that unpacking it neither leaves the target folder nor overwrites a file. */
@@ -46,10 +47,10 @@ final class ZipNames {
     private String unused(String folder, String name) {
         String key = key(folder + name);
         int number = uses.merge(key, 1, Integer::sum);
-        while (number > 1 && uses.putIfAbsent(key(folder + FilePath.numbered(name, number)), 1) != null) {
+        while (number > 1 && uses.putIfAbsent(key(folder + FileName.numbered(name, number)), 1) != null) {
             number = uses.merge(key, 1, Integer::sum);
         }
-        return folder + (number == 1 ? name : FilePath.numbered(name, number));
+        return folder + (number == 1 ? name : FileName.numbered(name, number));
     }
 
     private static String key(String path) {

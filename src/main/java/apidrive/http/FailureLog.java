@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
+import apidrive.common.name.Printable;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.base.Throwables;
 import org.slf4j.Logger;
 
 /**
@@ -25,9 +27,21 @@ public final class FailureLog {
         List<Object> place = List.of(failure.getClass(),
                 Arrays.stream(failure.getStackTrace()).limit(COMPARED_FRAMES).toList());
         if (LOGGED.asMap().putIfAbsent(place, true) == null) {
-            log.error(message, failure);
+            log.error(message, printable(failure));
         } else {
             log.error("{} repeated={}", message, failure.getClass().getName());
         }
+    }
+
+    /** A message may quote a name, whose line breaks would forge lines of the log. */
+    private static Throwable printable(Throwable failure) {
+        if (Throwables.getCausalChain(failure).stream().map(Throwable::toString)
+                .allMatch(text -> Printable.of(text).equals(text))) {
+            return failure;
+        }
+        Throwable copy = new Throwable(Printable.of(failure.toString()),
+                failure.getCause() == null ? null : printable(failure.getCause()));
+        copy.setStackTrace(failure.getStackTrace());
+        return copy;
     }
 }

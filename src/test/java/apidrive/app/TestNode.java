@@ -154,7 +154,8 @@ public final class TestNode implements AutoCloseable {
         http.setRequestHeaderSize(32 * 1024);
         http.setMaxResponseHeaderSize(40 * 1024);
         http.setUriCompliance(UriCompliance.from(
-                "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT"));
+                "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT,"
+                + "SUSPICIOUS_PATH_CHARACTERS"));
         ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
         connector.setHost("127.0.0.1");
         connector.setPort(port);

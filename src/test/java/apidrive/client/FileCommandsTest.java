@@ -205,8 +205,8 @@ class FileCommandsTest {
 
     @Test
     void listed_names_cannot_escape_the_target_folder() throws Exception {
-        List<String> evil = List.of("../out", "..", "/etc/out", "a/../../out", "a//b", "back\\slash", "line\nbreak",
-                "x".repeat(300), "link/out");
+        List<String> evil = List.of("../out", "..", "/etc/out", "a/../../out", "a//b", "nul\0\n\u001b",
+                "x".repeat(256), "link/out");
         Path target = Files.createDirectories(folder.resolve("target/evil"));
         Files.createSymbolicLink(target.resolve("link"), folder);
         String tag = '"' + Digest.of(new byte[0]).toString() + '"';
@@ -224,7 +224,7 @@ class FileCommandsTest {
             Cli.Run run = Cli.run("cp", "-r", "drive:/evil/", target.getParent(), "--server", server.url());
             assertThat(run.code()).as(run.err()).isEqualTo(3);
             assertThat(run.err().lines().filter(line -> line.startsWith("apidrive: "))).hasSize(evil.size());
-            assertThat(run.err()).contains("rename it on the drive");
+            assertThat(run.err()).contains("rename it on the drive").doesNotContain("\u001b");
         }
         assertThat(tree(folder).keySet()).containsExactlyInAnyOrder("target", "target/evil", "target/evil/a",
                 "target/evil/good", "target/evil/good/file", "target/evil/link");
@@ -257,6 +257,17 @@ class FileCommandsTest {
         assertThat(run("cp", write(folder.resolve("theirs"), "mine"), "drive:/").code()).isOne();
         Path token = Files.writeString(folder.resolve("token"), createToken(adminSession(node), "token"));
         assertThat(run("rm", "drive:/theirs", "--token-file", token).code()).isZero();
+    }
+
+    @Test
+    void a_file_with_the_name_of_a_folder_gets_a_number() throws Exception {
+        String name = "x".repeat(255);
+        run("cp", write(folder.resolve("a"), "inside"), "drive:/twins/" + name + "/");
+        run("cp", write(folder.resolve(name), "beside"), "drive:/twins/");
+
+        assertThat(run("cp", "-r", "drive:/twins", folder.resolve("back")).code()).isZero();
+        assertThat(folder.resolve("back/" + name + "/a")).hasContent("inside");
+        assertThat(folder.resolve("back/" + "x".repeat(251) + " (2)")).hasContent("beside");
     }
 
     @Test
@@ -295,8 +306,6 @@ class FileCommandsTest {
         });
         assertThat(cat("drive:/partly/a")).as("the others are copied").isEqualTo("a");
         assertThat(run("cp", "drive:/partly/a", folder.resolve("none/a")).err()).contains("there is no folder");
-        assertThat(run("cp", write(folder.resolve("back\\slash"), "a"), "drive:/partly/").err())
-                .contains("without backslashes");
         assertThat(run("ls", "/photos").err()).contains("begins with drive:/");
         assertThat(run("ls", "drive:/../x").code()).isEqualTo(2);
         assertThat(run("cat", "drive:/partly").err()).contains("is a folder");

@@ -29,6 +29,7 @@ import apidrive.client.files.Download;
 import apidrive.client.files.SecretFile;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
+import apidrive.testing.OddNames;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import com.sun.net.httpserver.HttpExchange;
@@ -409,6 +410,43 @@ class SyncCommandIT {
         assertThat(proxy.requests).allMatch(route -> route.startsWith("GET"));
         assertThat(inLocal()).containsExactly("differs", "here", "same");
         assertThat(local.resolve("differs")).hasContent("1");
+    }
+
+    @Test
+    void odd_names_go_up_and_come_down_and_are_printed_escaped() throws Exception {
+        for (String odd : OddNames.ALL) {
+            Files.setLastModifiedTime(write(odd + "/" + odd, odd), MONDAY);
+        }
+        Files.write(local.resolve("large\r\\"), new byte[9 << 20]);  // a resumable upload
+
+        String printed = sync(0, local, drive).err() + sync(0, drive, outside, "--dry-run").out()
+                + sync(0, drive, outside, "--json").out() + onDrive();
+
+        assertThat(printed).contains("two\\nlines").doesNotContainPattern("[\\p{Cc}&&[^\\n]]");
+        assertThat(outside.toFile().list()).containsExactlyInAnyOrder(local.toFile().list());
+        for (String odd : OddNames.ALL) {
+            assertThat(Files.readString(outside.resolve(odd + "/" + odd))).isEqualTo(odd);
+            assertThat(Files.getLastModifiedTime(outside.resolve(odd + "/" + odd))).isEqualTo(MONDAY);
+        }
+    }
+
+    @Test
+    void a_file_and_a_folder_of_one_name_both_come_down() throws Exception {
+        putSynced("a", "file");
+        write("a", "file");
+        put("a/b", "in the folder");
+        put("a (2)", "taken");
+        put("c", "once a folder");
+        writeSynced("c/old", "old");
+
+        sync(0, drive, local, "--delete", ANY_NUMBER);
+        sync(0, drive, local, "--delete", ANY_NUMBER);
+
+        assertThat(local.resolve("a/b")).hasContent("in the folder");
+        assertThat(local.resolve("a (3)")).hasContent("file");
+        assertThat(local.resolve("c")).hasContent("once a folder");
+        assertThat(inLocal()).filteredOn(file -> !file.contains("conflict"))
+                .containsExactly("a", "a (2)", "a (3)", "c");
     }
 
     @Test

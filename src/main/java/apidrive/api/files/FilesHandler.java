@@ -16,7 +16,6 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
-import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
@@ -82,10 +81,10 @@ public final class FilesHandler extends FileRoutes {
         }
         if (request.isSet("info")) {
             FileVersion version = parts.listing().open(path, drive.caller(), request.version());
-            Found found = parts.listing().find(path, drive.caller());
-            return request.answer(FileDocuments.info(path, version).with("Id", Long.toString(found.last()))
+            return request.answer(FileDocuments.info(path, version)
+                    .with("Id", Long.toString(parts.listing().id(path, drive.caller())))
                     .with("ModifiedBy", parts.listing().author(path, drive.caller(), version).orElse(null))
-                    .with("Rights", found.rights().texts()));
+                    .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }
         OpenFile file = drive.open(path, request.version());
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import apidrive.client.cli.Progress;
-import apidrive.common.manifest.FileName;
+import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.FileVersion;
@@ -118,7 +118,7 @@ final class SpaceExport {
 
     private static Optional<Path> plainName(String name) {
         try {
-            return Optional.of(FileName.of(name));
+            return Optional.of(FileName.local(name));
         } catch (ProblemException e) {
             return Optional.empty();
         }

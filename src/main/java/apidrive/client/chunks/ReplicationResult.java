@@ -4,6 +4,7 @@ import java.util.stream.IntStream;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Table;
 import apidrive.common.wire.Document;
 
 /** The totals of replicating the chunks of one file or one server. */
@@ -43,7 +44,7 @@ public final class ReplicationResult {
                 .with("ChunksUnderReplicated", underReplicated).with("CopiesMade", copiesMade)
                 .with("ChunksWithFewerCopies", stillLacking).with("ChunksLost", lost)
                 .with("LastError", lastError.isEmpty() ? null : lastError),
-                name + ": " + chunks + " chunks, " + underReplicated + " had fewer than " + wanted
+                Table.printable(name) + ": " + chunks + " chunks, " + underReplicated + " had fewer than " + wanted
                 + " copies, " + copiesMade + " copies were made; " + (chunks - stillLacking) + " have enough now"
                 + (stillLacking == 0 ? ""
                         : ", " + stillLacking + " have fewer, " + lost + " of them none: " + reason),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.client.cli.Progress;
+import apidrive.client.cli.Table;
 import apidrive.client.http.DriveNodes;
 import apidrive.client.http.Http;
 import apidrive.client.http.ServerUrl;
@@ -107,7 +108,7 @@ public final class TransferOptions {
     /** Prints a note on stderr, unless {@code --quiet} is set. */
     public void note(String text) {
         if (!isQuiet) {
-            err().println(text);
+            err().println(Table.printable(text));
             err().flush();
         }
     }
@@ -117,7 +118,7 @@ public final class TransferOptions {
         if (progress != null) {
             progress.hide();
         }
-        err().println("apidrive: " + text);
+        err().println("apidrive: " + Table.printable(text));
         err().flush();
     }
 

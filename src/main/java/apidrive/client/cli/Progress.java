@@ -55,7 +55,7 @@ public final class Progress implements Closeable {
         this.out = out;
         this.isQuiet = isQuiet;
         this.isTerminal = isTerminal;
-        this.label = label;
+        this.label = Table.printable(label);
         this.total = total;
         this.done = done;
         this.doneBefore = done;
@@ -94,7 +94,7 @@ public final class Progress implements Closeable {
     public synchronized void printNote(String note) {
         if (!isQuiet) {
             clear();
-            out.println(note);
+            out.println(Table.printable(note));
             out.flush();
         }
     }

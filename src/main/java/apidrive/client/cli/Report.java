@@ -1,7 +1,6 @@
 package apidrive.client.cli;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -11,7 +10,6 @@ import java.util.List;
 import apidrive.client.chunks.TransferOptions;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 
 /** Reports the result for each file on stdout: as a line of text, or in one JSON object at the end. Thread-safe. */
 public final class Report {
@@ -59,7 +57,7 @@ public final class Report {
     /** Reports a file that is left out on purpose, as a note and in the JSON object. This is not a failure. */
     public synchronized void addSkipped(String file, String reason) {
         files.add(new Document().with("File", file).with("Skipped", reason));
-        transfer.note("skipped " + Table.printable(file) + ": " + reason);
+        transfer.note("skipped " + file + ": " + reason);
     }
 
     public synchronized boolean hasFailures() {
@@ -70,7 +68,7 @@ public final class Report {
     public synchronized int finish() {
         if (transfer.isJson()) {
             Document result = new Document().with("Files", files).with("ExitCode", exitCode);
-            transfer.out().println(new String(Format.JSON.write(result), StandardCharsets.UTF_8));
+            transfer.out().println(Table.json(result));
             transfer.out().flush();
         }
         return exitCode;
@@ -93,6 +91,6 @@ public final class Report {
     public synchronized void addFailure(String file, int code, String message) {
         files.add(new Document().with("File", file).with("Error", message));
         exitCode = ExitCode.worse(exitCode, code);
-        transfer.error(Table.printable(file) + ": " + message);
+        transfer.error(file + ": " + message);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Locale;
 
+import apidrive.common.name.Printable;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -21,11 +22,11 @@ public final class Table {
 
     /** A document as one line of JSON. */
     public static String json(Document document) {
-        return new String(Format.JSON.write(document), UTF_8);
+        return printable(new String(Format.JSON.write(document), UTF_8));
     }
 
-    /** Replaces control characters, which a terminal would interpret. */
+    /** Escapes control characters, which a terminal would interpret. */
     public static String printable(String text) {
-        return text.replaceAll("\\p{Cntrl}", "?");
+        return Printable.of(text);
     }
 }

@@ -5,12 +5,16 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
-import apidrive.client.cli.Table;
-import apidrive.common.manifest.FileName;
+import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 
 /**
@@ -21,11 +25,13 @@ public final class CopyFromDrive {
     private final DriveFiles files;
     private final Download download;
     private final CopyTasks tasks;
+    private final Consumer<String> notes;
 
-    CopyFromDrive(DriveFiles files, Download download, CopyTasks tasks) {
+    CopyFromDrive(DriveFiles files, Download download, CopyTasks tasks, Consumer<String> notes) {
         this.files = files;
         this.download = download;
         this.tasks = tasks;
+        this.notes = notes;
     }
 
     /** Adds a file, or a folder with everything in it. */
@@ -37,13 +43,35 @@ public final class CopyFromDrive {
         }
         CopyTasks.requireRecursive(isRecursive, source);
         Files.createDirectories(target);
-        files.list(source, true, entry -> addEntry(source.child(entry.name()), entry, target));
+        NavigableMap<String, DriveFile> all = files.listAll(source);
+        all.remove("");
+        numberNamesakes(all, path -> false, notes);
+        all.forEach((path, entry) -> addEntry(source.child(entry.name()), entry, target, path));
     }
 
-    private void addEntry(DrivePath source, DriveFile entry, Path folder) {
-        String name = Table.printable(source.toString());
+    /**
+     * Changes the paths of a listing so that a file system can hold it: a file with the name of a folder gets a number,
+     * and {@code notes} is told. {@code isLocalFolder} names further folders, by paths without a slash at the end.
+     */
+    public static void numberNamesakes(NavigableMap<String, DriveFile> listing, Predicate<String> isLocalFolder,
+            Consumer<String> notes) {
+        Predicate<String> isFolder = path -> listing.containsKey(path + "/") || isLocalFolder.test(path);
+        for (String path : List.copyOf(listing.keySet())) {
+            if (!listing.get(path).isFolder() && isFolder.test(path)) {
+                int start = path.lastIndexOf('/') + 1;
+                String free = IntStream.iterate(2, number -> number + 1)
+                        .mapToObj(number -> path.substring(0, start) + FileName.numbered(path.substring(start), number))
+                        .filter(isFolder.or(listing::containsKey).negate()).findFirst().orElseThrow();
+                listing.put(free, listing.remove(path));
+                notes.accept("a folder has the name of the file " + path + ", so the file's copy is " + free);
+            }
+        }
+    }
+
+    private void addEntry(DrivePath source, DriveFile entry, Path folder, String path) {
+        String name = source.toString();
         try {
-            Path target = createFolders(folder, entry);
+            Path target = createFolders(folder, path);
             if (!entry.isFolder()) {
                 addFile(source, entry, target);
             }
@@ -58,13 +86,14 @@ public final class CopyFromDrive {
         tasks.add(source, target, file.size(), progress -> download.run(source, file, target, progress));
     }
 
-    /** Returns the local path of an entry and creates its folders. Follows no symbolic link below {@code folder}. */
-    public static Path createFolders(Path folder, DriveFile entry) throws IOException {
-        String[] names = entry.name().split("/", -1);
+    /** Resolves a path of a listing, and creates its folders. Follows no symbolic link below {@code folder}. */
+    public static Path createFolders(Path folder, String listed) throws IOException {
+        boolean endsInFolder = listed.endsWith("/");
+        String[] names = listed.substring(0, listed.length() - (endsInFolder ? 1 : 0)).split("/", -1);
         Path path = folder;
         for (int i = 0; i < names.length; i++) {
             path = path.resolve(localName(names[i]));
-            boolean isFolder = entry.isFolder() || i < names.length - 1;
+            boolean isFolder = endsInFolder || i < names.length - 1;
             if (isFolder && !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                 createFolder(path);
             }
@@ -74,7 +103,7 @@ public final class CopyFromDrive {
 
     private static Path localName(String name) {
         try {
-            return FileName.of(name);
+            return FileName.local(name);
         } catch (ProblemException e) {
             throw new CommandFailure(ExitCode.INCOMPLETE,
                     e.detail() + "; rename it on the drive, or copy it alone to a name of your choice");

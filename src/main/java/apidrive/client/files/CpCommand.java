@@ -12,7 +12,7 @@ import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.http.Http;
-import apidrive.common.manifest.FileName;
+import apidrive.common.name.FileName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,12 +102,12 @@ public final class CpCommand extends Subcommand {
         boolean isInto = isInto(target.endsWith("/"), Files.isDirectory(to), unfinished);
         requireFolder(to, isInto);
         Download download = new Download(files.reader(transfer.retryTimeout()));
-        CopyFromDrive copy = new CopyFromDrive(files, download, tasks);
+        CopyFromDrive copy = new CopyFromDrive(files, download, tasks, transfer::note);
         for (String source : sources) {
             DrivePath from = drive.path(source);
             report.attempt(source, () -> {
                 boolean isNamed = isInto && !from.name().isEmpty();
-                copy.add(from, isNamed ? to.resolve(FileName.of(from.name())) : to, isRecursive);
+                copy.add(from, isNamed ? to.resolve(FileName.local(from.name())) : to, isRecursive);
             });
         }
     }

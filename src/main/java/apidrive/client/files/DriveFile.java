@@ -26,7 +26,7 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
     }
 
     /** The path relative to the listed folder, without a trailing slash. */
-    String name() {
+    public String name() {
         return document.text("Name").orElse("");
     }
 

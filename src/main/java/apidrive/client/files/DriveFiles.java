@@ -299,7 +299,7 @@ public final class DriveFiles {
     static ServerResponse requireSuccess(DrivePath path, ServerResponse answer) {
         if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
-                    + "this path; give the file a name without backslashes and control characters");
+                    + "this path; see 'Special characters' in the documentation of files");
         }
         if (answer.status() == PRECONDITION_FAILED) {
             throw new FileChanged(path);

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Table;
 import apidrive.client.crypto.Keyring;
 import apidrive.client.http.Http;
 import apidrive.client.login.Login;
@@ -52,7 +53,7 @@ public final class DriveOptions extends ServerOptions {
             } catch (IOException e) {
                 failure = Report.describe(e);
             }
-            spec.commandLine().getErr().println("apidrive: " + failure);
+            spec.commandLine().getErr().println(Table.printable("apidrive: " + failure));
             code = ExitCode.FAILED;
         }
         return code;

@@ -22,7 +22,7 @@ public record ServerUrl(URI base) {
     private static final String API = "/api/drive";
     private static final String RETRIEVE = API + "/retrieve";
     private static final String STORE = API + "/store";
-    private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)(/|%2f|%5c)(\\.|%2e){2}($|/|;|%2f|%5c)");
+    private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)(/|%2f)(\\.|%2e){2}($|/|;|%2f)");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     /** Parses a command-line argument, which may lack the scheme; throws {@link IllegalArgumentException}. */

@@ -43,7 +43,7 @@ public final class Manifest {
         this.endpoints = List.copyOf(endpoints);
     }
 
-    /** The file name as written in the manifest. Untrusted: see {@link FileName}. */
+    /** The file name as written in the manifest. Untrusted: see {@link apidrive.common.name.FileName}. */
     public String name() {
         return name;
     }

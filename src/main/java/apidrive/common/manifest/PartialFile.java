@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,7 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
 
+import apidrive.common.name.FileName;
 import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Digest;
 
 /**
  * A file assembled from chunks that arrive in any order. Chunks are written in place to {@code TARGET.part} and
@@ -52,7 +55,7 @@ public final class PartialFile implements Closeable {
 
     /** Starts or resumes the file; fails if unrelated files already have the temporary names. */
     public static PartialFile open(Manifest manifest, Path target) throws IOException {
-        Path part = target.resolveSibling(target.getFileName() + PART);
+        Path part = partOf(target);
         Path journalPath = part.resolveSibling(part.getFileName() + JOURNAL);
         if (Files.exists(part, LinkOption.NOFOLLOW_LINKS) && !Files.exists(journalPath, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(part + " is in the way: it was not left by an interrupted get");
@@ -128,6 +131,13 @@ public final class PartialFile implements Closeable {
         try (journal; channel) {
             writeBehind.close();
         }
+    }
+
+    /** A name that leaves no room for the suffixes is replaced by its digest. */
+    private static Path partOf(Path target) {
+        byte[] name = target.getFileName().toString().getBytes(StandardCharsets.UTF_8);
+        boolean hasRoom = name.length + (PART + JOURNAL).length() <= FileName.MAX_LOCAL_BYTES;
+        return target.resolveSibling((hasRoom ? target.getFileName() : Digest.of(name)) + PART);
     }
 
     private static long[] positions(Manifest manifest) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
+import apidrive.common.name.Printable;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 
@@ -34,6 +35,6 @@ public record LostChanges(long files, long audited, List<String> revocations) {
         return new LostChanges(directory.first(FILES, row -> row.getLong(1), dump).orElseThrow(),
                 directory.first(AUDITED, row -> row.getLong(1), dump).orElseThrow(),
                 directory.rows(REVOCATIONS, row -> Instants.instant(row, 1).truncatedTo(ChronoUnit.SECONDS) + " "
-                        + row.getString(2) + " " + row.getString(3).replaceAll("\\p{Cc}", "?"), dump, dump));
+                        + row.getString(2) + " " + Printable.of(row.getString(3)), dump, dump));
     }
 }

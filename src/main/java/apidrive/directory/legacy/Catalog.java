@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
@@ -138,7 +139,7 @@ public final class Catalog {
 
     /** Returns either the folders or the files with a tag, the oldest first. The caller must see the whole space. */
     public Stream<EntryDetails> tagged(String space, String tag, Caller caller, boolean areFolders) {
-        FilePath.requireCharacters(tag);
+        FileName.requireCharacters(tag);
         return Page.stream(last -> database.inSnapshot(connection -> {
             Found top = PathLookup.require(connection, FilePath.parse(space, ""), caller);
             boolean isOwner = isOwner(connection, top, caller);

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
@@ -46,7 +47,7 @@ public final class Buckets {
      * its path. Their {@linkplain Entry#path paths} begin with {@code prefix}, and sort behind {@code after}.
      */
     public Stream<Entry> list(String space, Caller caller, String prefix, String after) {
-        FilePath.requireCharacters(prefix + after);
+        FileName.requireCharacters(prefix + after);
         return Page.stream(last -> database.inSnapshot(connection -> {
             PathLookup.Found start = PathLookup.require(connection,
                     caller.limit().path().orElse(FilePath.parse(space, "")), caller);

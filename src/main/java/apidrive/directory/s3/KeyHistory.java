@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
@@ -128,7 +129,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     }
 
     private List<Item> items(String query, String id, int limit) throws SQLException {
-        FilePath.requireCharacters(id);
+        FileName.requireCharacters(id);
         return Sql.rows(connection, query, this::item, bucket.space(), entry, bucket.space(), bucket.entry(), key, id,
                 limit);
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 
-import apidrive.directory.FilePath;
+import apidrive.common.name.FileName;
 
 /**
  * Selects a page of an S3 listing. Each text may be empty. Throws MALFORMED.
@@ -18,12 +18,10 @@ public record KeyQuery(String prefix, String delimiter, String after, int limit)
 
     /** The order of S3: by UTF-8 bytes. */
     static final Comparator<String> ORDER = Comparator.comparing(key -> key.getBytes(UTF_8), Arrays::compareUnsigned);
-    /** Sorts after every character that a key can contain. */
-    static final String HIGHEST = Character.toString(Character.MAX_CODE_POINT);
     private static final String LOWEST = "\1";
 
     public KeyQuery {
-        FilePath.requireCharacters(prefix + delimiter);
+        FileName.requireCharacters(prefix + delimiter);
         after = after.split("\0", 2)[0];  // no key contains U+0000, so the same keys follow
     }
 
@@ -35,7 +33,7 @@ public record KeyQuery(String prefix, String delimiter, String after, int limit)
 
     /** Returns the lowest key that can follow a key or common prefix in the listing. */
     String lowestAfter(String name) {
-        String next = commonPrefix(name).map(common -> common + HIGHEST).orElse(name + LOWEST);
+        String next = commonPrefix(name).map(common -> common + FileName.AFTER_ALL).orElse(name + LOWEST);
         return ORDER.compare(next, prefix) < 0 ? prefix : next;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -32,11 +33,12 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
      * height {@code depth}; {@code lowest} begins with each of these paths. Each step reads one index row: the first
      * child of the current folder whose path is at least {@code lowest}. It then leaves the folder if there is no
      * child, skips all keys with the child's common prefix, or enters the child. PostgreSQL runs only as many steps as
-     * LIMIT needs. Keys contain characters from chr(1) to below chr(1114111).
+     * LIMIT needs. Keys contain characters from chr(1) on.
      */
     private static final String WALK = """
             WITH RECURSIVE given AS NOT MATERIALIZED (
-                SELECT ?::integer AS space, ?::text AS prefix, NULLIF(?::text, '') AS delimiter),
+                SELECT ?::integer AS space, ?::text AS prefix, NULLIF(?::text, '') AS delimiter,
+                       '%3$s' AS after_all),
             walk (step, folders, lengths, depth, lowest, name, entry, version, stored_at) AS (
                 SELECT 0, ?::bigint[], ?::integer[], ?::integer, ?::text COLLATE "C", NULL::text COLLATE "C",
                        NULL::bigint, NULL::integer, NULL::timestamptz
@@ -46,8 +48,8 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                             WHEN common IS NOT NULL THEN length(common) - length(replace(left(common, -1), '/', ''))
                             WHEN child.version IS NULL THEN depth + 1
                             ELSE depth END,
-                       COALESCE(common || chr(1114111), path || CASE WHEN is_key THEN chr(1) ELSE '' END,
-                                left(lowest, lengths[depth]) || chr(1114111)),
+                       COALESCE(common || after_all, path || CASE WHEN is_key THEN chr(1) ELSE '' END,
+                                left(lowest, lengths[depth]) || after_all),
                        CASE WHEN is_key THEN COALESCE(common, path) END,
                        CASE WHEN common IS NULL THEN child.entry END, child.version, child.stored_at
                   FROM given, walk
@@ -69,7 +71,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                    SELECT %1$s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE space = given.space AND entry = page.entry AND version = page.version LIMIT 1) AS current
                 ON true
-             ORDER BY name""".formatted(FileRows.LISTED_COLUMNS, MAX_STEPS);
+             ORDER BY name""".formatted(FileRows.LISTED_COLUMNS, MAX_STEPS, FileName.AFTER_ALL);
     private static final String NEXT_DELETED = """
             SELECT key FROM directory.deleted_key AS deleted
              WHERE space = ? AND bucket = ? AND key >= ? AND key < ? AND %s
@@ -94,7 +96,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
         String last = query.after();
         while (names.size() <= query.limit()) {
             Optional<String> key = Sql.first(connection, NEXT_DELETED, row -> row.getString(1), bucket.space(),
-                    bucket.entry(), query.lowestAfter(last), query.prefix() + KeyQuery.HIGHEST);
+                    bucket.entry(), query.lowestAfter(last), query.prefix() + FileName.AFTER_ALL);
             if (key.isEmpty()) {
                 break;
             }

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
-import apidrive.directory.FilePath;
 import apidrive.object.PartList;
 
 /**
@@ -54,7 +54,7 @@ public record Multipart(int space, UUID id, ObjectKey key, Settings settings, Op
      */
     public record Query(String bucket, String prefix, String afterKey, Optional<String> afterId, int limit) {
         public Query {
-            FilePath.requireCharacters(prefix + afterKey + afterId.orElse(""));
+            FileName.requireCharacters(prefix + afterKey + afterId.orElse(""));
         }
     }
 

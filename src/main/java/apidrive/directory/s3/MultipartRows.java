@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.name.FileName;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -117,7 +118,7 @@ public final class MultipartRows {
                 new PageBuilder<>(PageLimit.ofAnswer(query.limit()), MultipartRows::textBytes);
         return page.read(connection, BY_KEY, MultipartRows::summary, space, now, caller.limit().isLimited(),
                 caller.credential().orElse(null), query.bucket(), query.prefix(), query.afterKey(),
-                query.afterId().orElse(KeyQuery.HIGHEST), page.wanted());
+                query.afterId().orElse(FileName.AFTER_ALL), page.wanted());
     }
 
     private static Multipart.Summary summary(ResultSet row) throws SQLException {

@@ -17,13 +17,15 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Gives all routes the path exactly as the client sent it in the request line. Containers and JAX-RS cut a name
- * at a semicolon, so that {@code DELETE report;old} would delete {@code report}. Tomcat may leave {@code %25} encoded.
+ * at a semicolon, so that {@code DELETE report;old} would delete {@code report}. Tomcat may leave {@code %25} encoded,
+ * and either leaves {@code %5C} encoded too, or reads it as a slash.
  *
  * <p>Refuses the segments {@code .} and {@code ..}, which containers, proxies and routes resolve in different ways.
  */
 public final class ExactPathFilter extends HttpFilter {
     /** Containers drop what follows a semicolon, so the name {@code ..;a} must be sent as {@code ..%3Ba}. */
     private static final Pattern DOT_SEGMENT = Pattern.compile("(?i)(?:/|%2f)(?:\\.|%2e){1,2}(?:/|%2f|;|$)");
+    private static final Pattern CHANGED = Pattern.compile(";|%25|%5[Cc]");
 
     private final transient ProtocolFilter protocols;
 
@@ -41,7 +43,7 @@ public final class ExactPathFilter extends HttpFilter {
         }
         HttpServletRequest exact;
         try {
-            exact = uri.contains(";") || uri.contains("%25") ? new ExactRequest(request) : request;
+            exact = CHANGED.matcher(uri).find() ? new ExactRequest(request) : request;
         } catch (ProblemException e) {
             ProblemAnswers.refusal(e, request).write(response);
             return;

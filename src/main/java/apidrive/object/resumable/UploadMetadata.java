@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Lifetime;
 
@@ -31,7 +32,11 @@ public final class UploadMetadata {
     /** Returns the media type and file name in the field, which may be null. Throws MALFORMED. */
     public static Label label(String field) {
         Map<String, String> values = values(field);
-        return Label.of(first(TYPES, values), first(NAMES, values));
+        try {
+            return Label.of(first(TYPES, values), first(NAMES, values));
+        } catch (ProblemException invalidName) {  // the upload may become a file, whose name can have any character
+            return Label.of(first(TYPES, values), null);
+        }
     }
 
     /** Returns the object's {@link Lifetime}; empty if it has none. Throws MALFORMED. */

@@ -57,6 +57,21 @@ class DrivePageIT extends PageFixture {
     }
 
     @Test
+    void a_file_with_a_backslash_is_renamed_and_reached_by_its_id() {
+        open("Odd", "draft.txt");
+        act("draft.txt", "Rename");
+        press("2025\\26", Keys.ENTER);
+        awaitNames("2025\\26.txt");
+        act("2025\\26.txt", "Rename");
+        press("final", Keys.ENTER);
+        awaitNames("final.txt");
+
+        assertThat(browser.driver.executeScript(
+                "return performance.getEntriesByType('resource').map((one) => one.name).join()"))
+                .asString().containsPattern("/files/mara/\\?move=Odd%2Ffinal.txt&space=mara&id=\\d+");
+    }
+
+    @Test
     void creates_a_folder_and_uploads_renames_moves_and_copies_files() throws IOException {
         open("Work", "draft.txt");
         browser.click("New folder");

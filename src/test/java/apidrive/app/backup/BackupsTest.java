@@ -140,7 +140,8 @@ class BackupsTest {
     @Test
     void an_export_replaces_nothing_and_stays_in_its_folder() throws IOException {
         TestClient eve = TestAccounts.invite(admin, "eve");
-        Stream.of("link/file", "taken", "hostile").forEach(path -> eve.put(FILES + "eve/" + path, path).is(201));
+        Stream.of("link/file", "taken", "hostile", "..%5C%0A", "x".repeat(255))
+                .forEach(path -> eve.put(FILES + "eve/" + path, path).is(201));
         node.database().execute("UPDATE directory.entry SET key = '..' WHERE key = 'hostile'");
         Path target = Files.createDirectory(folder.resolve("target"));
         Path outside = Files.createDirectory(folder.resolve("outside"));
@@ -154,7 +155,7 @@ class BackupsTest {
         assertThat(outside).isEmptyDirectory();
         assertThat(target.resolve("taken")).hasContent("mine");
         assertThat(DiskFiles.list(target)).map(path -> path.getFileName().toString().replaceAll("\\d+$", ""))
-                .containsExactlyInAnyOrder("..~", "link", "link~", "taken", "taken~");
+                .containsExactlyInAnyOrder("..~", "link", "link~", "taken", "taken~", "..\\\n", "x".repeat(255));
     }
 
     private long segmentsCopiedBy(boolean verifies) throws Exception {

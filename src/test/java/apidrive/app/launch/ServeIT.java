@@ -91,7 +91,7 @@ class ServeIT {
                     .isEqualTo("404 404 - content is not hosted here.");
             assertServesLibraries(url);
             assertRefusesBareLineFeeds(url);
-            assertThat(Stream.of("GET /health/live", "GET /WEB-INF/x", "OPTIONS *", "GET /%5C"))
+            assertThat(Stream.of("GET /health/live", "GET /WEB-INF/x", "OPTIONS *", "GET /%00"))
                     .as("Jetty's own answers end the connection").map(line -> answersToTwo(url, line))
                     .containsExactly(2, 1, 1, 1);
         }

@@ -71,7 +71,6 @@ class WorstTreeIT {
     private static final int MAX_PAGE_BYTES = PageLimit.ANSWER_BYTES + (64 << 10);
     private static final Pattern ITEM = Pattern.compile("item\\d{4}");
     private static final String ADAS_FOLDER = "bkt/" + ("%01".repeat(1_023) + "/").repeat(3);
-    /** Containers refuse control characters in the path of a URL, so these names have none. */
     private static final String PUBLIC_FOLDER = "public/bkt/" + ("%26".repeat(1_023) + "/").repeat(3);
     private static final String MANY_VERSIONS = "ada/versions" + "%22".repeat(1_000);
     private static final String JERSEY_CACHE_KEY = "MessageBodyFactory$ModelLookupKey";

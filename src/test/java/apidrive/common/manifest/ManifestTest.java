@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
+import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -123,10 +124,10 @@ class ManifestTest {
 
     @Test
     void refuses_a_name_that_is_not_one_path_segment() {
-        assertThat(FileName.of("Film 12:30.avi")).isEqualTo(Path.of("Film 12:30.avi"));
-        assertThat(FileName.of("...")).isEqualTo(Path.of("..."));
-        for (String name : List.of("", ".", "..", "a/b", "/a", "a\\b", "a\0b", "a\nb", "x".repeat(300))) {
-            assertThatThrownBy(() -> FileName.of(name)).as(name).isInstanceOf(ProblemException.class);
+        assertThat(FileName.local("Film 12:30.avi")).isEqualTo(Path.of("Film 12:30.avi"));
+        assertThat(FileName.local("...")).isEqualTo(Path.of("..."));
+        for (String name : List.of("", ".", "..", "a/b", "/a", "a/", "a\0b", "x".repeat(256))) {
+            assertThatThrownBy(() -> FileName.local(name)).as(name).isInstanceOf(ProblemException.class);
         }
     }
 

@@ -94,7 +94,7 @@ abstract class RowsOnly {
     }
 
     long id(Caller caller, String path) {
-        return listing.find(path(path), caller).last();
+        return listing.id(path(path), caller);
     }
 
     List<Trash.Item> items(Caller owner) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import apidrive.api.admin.AuditedActions;
 import apidrive.common.fsck.Check;
 import apidrive.common.fsck.Finding;
+import apidrive.common.name.Printable;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -69,7 +70,8 @@ public final class FsckResource {
                 return true;
             });
         } catch (ProblemException e) {
-            LOG.info("not repaired kind={} subject={}: {}", finding.kind().text(), finding.subject(), e.detail());
+            LOG.info("not repaired kind={} subject={}: {}", finding.kind().text(),
+                    Printable.of(finding.subject()), Printable.of(e.detail()));
             return false;
         }
     }

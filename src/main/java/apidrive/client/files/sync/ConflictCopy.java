@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Table;
+import apidrive.common.name.FileName;
 
 /** Names the copy that preserves a change which was made in the target of a sync. */
 final class ConflictCopy {
@@ -18,9 +19,9 @@ final class ConflictCopy {
 
     /** Turns {@code a/plan.txt} into {@code a/plan (conflict 2030-01-31 180000).txt}. */
     static String pathFor(String path) {
-        int dot = path.lastIndexOf('.');
-        int end = dot > path.lastIndexOf('/') + 1 ? dot : path.length();
-        return path.substring(0, end) + " (conflict " + TIME.format(LocalDateTime.now()) + ")" + path.substring(end);
+        int start = path.lastIndexOf('/') + 1;
+        return path.substring(0, start)
+                + FileName.marked(path.substring(start), " (conflict " + TIME.format(LocalDateTime.now()) + ")");
     }
 
     static boolean matches(String path) {

@@ -103,6 +103,6 @@ public final class SyncCommand extends Subcommand {
                     + "log in, or write drive:@public/ to sync from there");
         }
         Download download = new Download(files.reader(transfer.retryTimeout()));
-        return new SyncFromDrive(drive.path(source), Path.of(target), files, download, report);
+        return new SyncFromDrive(drive.path(source), Path.of(target), files, download, report, transfer::note);
     }
 }

@@ -3,17 +3,20 @@ package apidrive.client.files.sync;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import apidrive.client.chunks.FileDigest;
@@ -39,22 +42,29 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     private final DriveFiles files;
     private final Download download;
     private final Report report;
+    private final Consumer<String> notes;
     private Map<String, List<String>> sourceSpellings = Map.of();
 
-    SyncFromDrive(DrivePath source, Path target, DriveFiles files, Download download, Report report) {
+    SyncFromDrive(DrivePath source, Path target, DriveFiles files, Download download, Report report,
+            Consumer<String> notes) {
         this.source = source;
         this.target = target;
         this.files = files;
         this.download = download;
         this.report = report;
+        this.notes = notes;
     }
 
     @Override
     public NavigableMap<String, DriveFile> listSource(Exclusions excluded) throws InterruptedException {
         files.require(source.asFolder());
         NavigableMap<String, DriveFile> all = files.listAll(source);
-        sourceSpellings = all.keySet().stream().collect(Collectors.groupingBy(SyncFromDrive::normalize));
+        List<String> paths = new ArrayList<>(all.keySet());
         all.keySet().removeIf(excluded::contains);
+        CopyFromDrive.numberNamesakes(all, this::isLocalFolder, notes);
+        paths.addAll(all.keySet());
+        sourceSpellings = paths.stream().distinct().collect(Collectors.groupingBy(SyncFromDrive::normalize));
+        all.keySet().removeIf(excluded::contains);  // a numbered name may be excluded
         return all;
     }
 
@@ -104,9 +114,8 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     @Override
     public Optional<FileMetadata> copy(String path, DriveFile file, FileMetadata metadata,
             Optional<LocalFile> replaceable, Progress progress) throws IOException, InterruptedException {
-        createTarget();
-        Path to = CopyFromDrive.createFolders(target, file);
-        Optional<Path> part = download.fetch(source.child(path), file, to, progress);
+        Path to = createFolders(path);
+        Optional<Path> part = download.fetch(source.child(file.name()), file, to, progress);
         if (part.isEmpty()) {
             return Optional.empty();
         }
@@ -132,10 +141,7 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
 
     @Override
     public void createFolder(String path, DriveFile folder) throws IOException {
-        createTarget();
-        if (!path.isEmpty()) {
-            CopyFromDrive.createFolders(target, folder);
-        }
+        createFolders(path);
     }
 
     @Override
@@ -172,9 +178,27 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
         }
     }
 
-    private void createTarget() throws IOException {
+    /** Creates the folders of a path, and returns the local path. A file where a folder belongs is renamed. */
+    private synchronized Path createFolders(String path) throws IOException {
         if (!Files.isDirectory(target)) {
             Files.createDirectories(target);
+        }
+        for (int end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) {
+            String folder = path.substring(0, end);
+            Path place = CopyFromDrive.createFolders(target, folder);
+            if (Files.isRegularFile(place, LinkOption.NOFOLLOW_LINKS)) {
+                notes.accept("a folder replaces the file " + place + ", which is kept as "
+                        + Files.move(place, target.resolve(ConflictCopy.pathFor(folder))));
+            }
+        }
+        return path.isEmpty() ? target : CopyFromDrive.createFolders(target, path);
+    }
+
+    private boolean isLocalFolder(String path) {
+        try {
+            return Files.isDirectory(target.resolve(path), LinkOption.NOFOLLOW_LINKS);
+        } catch (InvalidPathException e) {  // the download reports such a name
+            return false;
         }
     }
 

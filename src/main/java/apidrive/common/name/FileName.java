@@ -1,0 +1,86 @@
+package apidrive.common.name;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/** The rule for names: the drive stores every name that a Linux file system can store, if it is UTF-8. */
+public final class FileName {
+    /** Of a name on the drive, in UTF-8. An S3 key can be one name of this length. */
+    public static final int MAX_BYTES = 1_024;
+    /** Of a name in the usual file systems. */
+    public static final int MAX_LOCAL_BYTES = 255;
+    /** Sorts after every name, and after every rest of a path: no name has room for so many highest characters. */
+    public static final String AFTER_ALL = Character.toString(Character.MAX_CODE_POINT).repeat(MAX_BYTES / 4 + 1);
+
+    private FileName() {
+    }
+
+    /** Throws MALFORMED if the drive cannot store this name. It may be empty, as in the S3 key {@code a//b}. */
+    public static void require(String name) {
+        if (isDots(name)) {
+            throw MALFORMED.because("'" + name + "' cannot be the name of a file or folder");
+        }
+        if (bytes(name) > MAX_BYTES) {
+            throw MALFORMED.because("a name has at most " + MAX_BYTES + " bytes");
+        }
+        requireCharacters(name);
+    }
+
+    /** Throws MALFORMED if {@code text}, a path or a part of one, contains U+0000. */
+    public static void requireCharacters(String text) {
+        if (text.indexOf('\0') >= 0) {
+            throw MALFORMED.because("a name cannot contain U+0000");
+        }
+    }
+
+    /**
+     * Turns an untrusted name into a path of exactly one segment. Throws MALFORMED if this computer cannot store the
+     * name, or if it would lead out of its folder, as one with a backslash does on Windows.
+     */
+    public static Path local(String name) {
+        try {
+            Path path = Path.of(name);
+            if (name.isEmpty() || isDots(name) || path.getRoot() != null || path.getNameCount() != 1
+                    || name.contains("/") || name.contains(path.getFileSystem().getSeparator())) {
+                throw MALFORMED.because("'" + Printable.of(name) + "' is not a plain file name");
+            }
+            if (bytes(name) > MAX_LOCAL_BYTES) {
+                throw MALFORMED.because("'" + Printable.of(name) + "' has more than " + MAX_LOCAL_BYTES + " bytes");
+            }
+            return path;
+        } catch (InvalidPathException e) {
+            throw MALFORMED.because("'" + Printable.of(name) + "' is not a plain file name on this computer", e);
+        }
+    }
+
+    /** Returns {@code a (2).txt} for {@code a.txt} and 2, shortened like {@link #marked}. */
+    public static String numbered(String name, long number) {
+        return marked(name, " (" + number + ")");
+    }
+
+    /**
+     * Inserts a short text before the extension, and shortens the name if it would no longer fit: into a file system,
+     * or onto the drive if it was too long for a file system already.
+     */
+    public static String marked(String name, String mark) {
+        int room = (bytes(name) > MAX_LOCAL_BYTES ? MAX_BYTES : MAX_LOCAL_BYTES) - bytes(mark);
+        int dot = name.lastIndexOf('.');
+        String extension = dot > 0 && bytes(name.substring(dot)) < room ? name.substring(dot) : "";
+        int end = name.length() - extension.length();
+        while (bytes(name.substring(0, end) + extension) > room) {
+            end = name.offsetByCodePoints(end, -1);
+        }
+        return name.substring(0, end) + mark + extension;
+    }
+
+    private static boolean isDots(String name) {
+        return name.equals(".") || name.equals("..");
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(UTF_8).length;
+    }
+}
