@@ -25,7 +25,6 @@ record BucketListings(S3Storage storage, S3Call call, HandlerResponse response) 
     /** S3Proxy refuses requests for other names, so such folders are not listed. */
     private static final Pattern BUCKET_NAME =
             Pattern.compile("(?!(\\d{1,3}\\.){3}\\d{1,3}$)\\p{Alnum}[\\w.-]{1,253}[\\w-]");
-    private static final Pattern ESCAPED = Pattern.compile("[\\x00-\\x1F<>&\\uFFFE\\uFFFF]");
     /** The owner that S3Proxy names in all other answers. */
     private static final String OWNER =
             element("ID", "75aa57f09aa0c8caeab4f8c24e99d10f8e7faeebf76c078efc7c6caea54ba06a")
@@ -76,12 +75,12 @@ record BucketListings(S3Storage storage, S3Call call, HandlerResponse response) 
         storage.buckets().get(call.space(), request.bucket(), call.caller());
         int limit = Math.min(MAX_UPLOADS, request.number("max-uploads").orElse(MAX_UPLOADS));
         Page<Multipart.Summary> page = storage.multiparts().unfinished(call.space(), call.caller(),
-                new Multipart.Query(request.bucket(), parameter("prefix"), parameter("key-marker"),
+                new Multipart.Query(request.bucket(), parameter("prefix"), XmlKeys.key(parameter("key-marker")),
                         request.parameter("upload-id-marker").filter(id -> !id.isEmpty()), limit));
         Optional<Multipart.Summary> last = page.continuesAfter();
         return Xml.root("ListMultipartUploadsResult", element("Bucket", request.bucket()),
                 key("KeyMarker", parameter("key-marker")), element("UploadIdMarker", parameter("upload-id-marker")),
-                key("NextKeyMarker", last.map(upload -> upload.key().key()).orElse("")),
+                key("NextKeyMarker", last.map(upload -> XmlKeys.marker(upload.key().key())).orElse("")),
                 element("NextUploadIdMarker", last.map(upload -> upload.id().toString()).orElse("")),
                 key("Delimiter", parameter("delimiter")), key("Prefix", parameter("prefix")),
                 element("MaxUploads", limit), element("IsTruncated", last.isPresent()),
@@ -95,11 +94,8 @@ record BucketListings(S3Storage storage, S3Call call, HandlerResponse response) 
                 + element("Initiated", Xml.TIME.format(upload.createdAt())) + "</Upload>";
     }
 
-    /** Like S3, writes a control character as a reference. A replacement would make the next page skip keys. */
     private String key(String name, String key) {
-        String text = isUrlEncoded() ? FileUrl.encoded(key)
-                : ESCAPED.matcher(key).replaceAll(found -> "&#" + (int) found.group().charAt(0) + ";");
-        return "<" + name + ">" + text + "</" + name + ">";
+        return element(name, isUrlEncoded() ? FileUrl.encoded(key) : key);
     }
 
     private boolean isUrlEncoded() {

@@ -2,7 +2,9 @@ package apidrive.api.s3;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
+import javax.xml.stream.XMLOutputFactory;
 
 import apidrive.api.s3.request.S3Request;
 import apidrive.http.LargeBodies;
@@ -32,6 +34,21 @@ final class Handler {
         s3Proxy = new S3ProxyHandler(unused, AuthenticationType.NONE, null, null, null, Long.MAX_VALUE, MAX_XML_BYTES,
                 0, true, null, null, 0);
         s3Proxy.setBlobStoreLocator((identity, bucket, key) -> AccessGrant.anonymous(current.get()));
+        writeXmlUnchecked(s3Proxy);
+    }
+
+    /**
+     * S3Proxy finds Woodstox, which fails on a key with a control character, and has no setting for another writer.
+     * That of the JDK writes every character, and {@link HandlerResponse} then escapes them.
+     */
+    private static void writeXmlUnchecked(S3ProxyHandler s3Proxy) {
+        try {
+            Field factory = S3ProxyHandler.class.getDeclaredField("xmlOutputFactory");
+            factory.setAccessible(true);
+            factory.set(s3Proxy, XMLOutputFactory.newDefaultFactory());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of S3Proxy writes XML in another way", e);
+        }
     }
 
     void handle(HttpServletRequest http, S3Request request, BlobStore store, HandlerResponse response)

@@ -15,6 +15,7 @@ import apidrive.http.HttpDate;
 import apidrive.http.download.ContentHeaders;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 
@@ -39,11 +40,11 @@ final class HandlerResponse extends HttpServletResponseWrapper {
     }
 
     /** Sends all that was held back. */
-    void finish() throws IOException {
+    void finish(HttpServletRequest request) throws IOException {
         commit();
         sendPending();
         if (!xml.getBuffer().isEmpty()) {
-            byte[] bytes = xml.toString().getBytes(UTF_8);
+            byte[] bytes = XmlKeys.escape(xml.toString(), request).getBytes(UTF_8);
             response.setContentLength(bytes.length);
             response.getOutputStream().write(bytes);
         }

@@ -35,7 +35,7 @@ record ObjectListings(KeyListing listing, S3Call call) {
         Page<Line<Entry>> page = listing.objects(call.space(), request.bucket(), call.caller(),
                 query(request.prefix(), request.delimiter(), request.marker(), request.maxKeys()));
         return ListObjectsResponse.builder().contents(objects(page)).commonPrefixes(prefixes(page))
-                .nextMarker(page.continuesAfter().map(Line::name).orElse(null)).build();
+                .nextMarker(page.continuesAfter().map(Line::name).map(XmlKeys::marker).orElse(null)).build();
     }
 
     ListObjectsV2Response list(ListObjectsV2Request request) {
@@ -64,13 +64,14 @@ record ObjectListings(KeyListing listing, S3Call call) {
         }));
         Optional<Line<KeyVersion>> last = page.continuesAfter();
         return ListObjectVersionsResponse.builder().versions(versions).deleteMarkers(markers)
-                .commonPrefixes(prefixes(page)).nextKeyMarker(last.map(Line::name).orElse(null))
+                .commonPrefixes(prefixes(page))
+                .nextKeyMarker(last.map(Line::name).map(XmlKeys::marker).orElse(null))
                 .nextVersionIdMarker(last.flatMap(Line::value).map(KeyVersion::id).orElse(null)).build();
     }
 
     private static KeyQuery query(String prefix, String delimiter, String after, int limit) {
         return new KeyQuery(requireNonNullElse(prefix, ""), requireNonNullElse(delimiter, ""),
-                requireNonNullElse(after, ""), limit);
+                XmlKeys.key(requireNonNullElse(after, "")), limit);
     }
 
     private static List<S3Object> objects(Page<Line<Entry>> page) {

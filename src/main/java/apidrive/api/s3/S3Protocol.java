@@ -81,7 +81,7 @@ public final class S3Protocol implements Protocol {
             } else {
                 execute(http, authenticate(http, head), response);
             }
-            response.finish();
+            response.finish(http);
         } catch (IOException | RuntimeException e) {
             if (response.isCommitted()) {
                 AbortedResponseFilter.guard(http, "of S3", () -> {

@@ -12,6 +12,7 @@ import java.util.Random;
 
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
+import apidrive.testing.OddNames;
 import apidrive.testing.Ports;
 import apidrive.testing.TestAccounts;
 import org.junit.jupiter.api.AfterAll;
@@ -132,13 +133,24 @@ class ClientsIT {
     }
 
     @Test
-    void rclone_keeps_dates_and_finds_a_change_of_equal_size() throws Exception {
+    void rclone_keeps_names_and_dates_and_finds_a_change_of_equal_size() throws Exception {
+        for (String name : OddNames.ALL) {
+            Files.writeString(Files.createDirectories(folder.resolve("odd/" + name)).resolve(name), name);
+        }
+
         run("/usr/bin/rclone", """
                 export RCLONE_RETRIES=1 RCLONE_LOW_LEVEL_RETRIES=1
                 rclone config create s3 s3 provider=Other env_auth=true endpoint=$node/s3 upload_cutoff=5M
                 rclone config create dav webdav url=$node/dav/ada/ vendor=owncloud user=ada pass=%s --obscure
                 dates() { find $1 -type f -printf '%%P %%T@\\n' | sort; }
-                find files -type f -exec touch -d @1293840000 {} +
+                export RCLONE_NO_UNICODE_NORMALIZATION=true
+                find files odd -type f -exec touch -d @1293840000 {} +
+                for remote in s3 dav; do
+                  rclone copy odd $remote:odd-$remote
+                  rclone copy $remote:odd-$remote from-$remote
+                  diff -r odd from-$remote
+                  diff <(dates odd) <(dates from-$remote)
+                done
                 rclone copy files s3:dates
                 rclone copy dav:dates second
                 diff <(dates files) <(dates second)

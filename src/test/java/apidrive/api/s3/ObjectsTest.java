@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.http.FileUrl;
+import apidrive.testing.OddNames;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -63,6 +65,30 @@ class ObjectsTest {
     @AfterAll
     static void stop() {
         fixture.close();
+    }
+
+    @Test
+    void odd_names_are_exact_in_encoded_listings_and_break_no_other() {
+        List<String> keys = OddNames.ALL.stream().map(name -> name + "/" + name).sorted(BY_BYTES).toList();
+        keys.forEach(key -> s3.putObject(r -> r.bucket(bucket).key(key), RequestBody.fromString(key)));
+        keys.forEach(key -> assertThat(alice.read(folder + FileUrl.encoded(key))).isEqualTo(key));
+        String upload = s3.createMultipartUpload(r -> r.bucket(bucket).key("\1")).uploadId();
+        List<String> replaced = keys.stream().map(key -> key.replaceAll("[\1\33\uffff]", "\ufffd")).toList();
+
+        assertThat(s3.listObjectsV2Paginator(r -> r.bucket(bucket).encodingType("url").maxKeys(5)).contents())
+                .map(object -> object.key()).isEqualTo(keys);
+        assertThat(s3.listObjectsV2Paginator(r -> r.bucket(bucket).delimiter("/").maxKeys(1)).commonPrefixes())
+                .hasSameSizeAs(keys);
+        assertThat(s3.listObjectVersionsPaginator(r -> r.bucket(bucket).maxKeys(1)).versions())
+                .map(version -> version.key()).isEqualTo(replaced);
+        String marker = s3.listObjects(r -> r.bucket(bucket).maxKeys(1)).nextMarker();
+        assertThat(s3.listObjects(r -> r.bucket(bucket).marker(marker)).contents()).map(object -> object.key())
+                .isEqualTo(replaced.subList(1, keys.size()));
+        assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads()).hasSize(1);
+        assertThat(alice.call("PROPFIND", "/dav/alice/" + bucket + "/", new byte[0], "Depth", "1").is(207).text())
+                .contains(OddNames.ALL.stream().map(FileUrl::encoded).toList())
+                .doesNotContain("\1", "&#1;", "\uffff");
+        s3.abortMultipartUpload(r -> r.bucket(bucket).key("\1").uploadId(upload));
     }
 
     @Test
