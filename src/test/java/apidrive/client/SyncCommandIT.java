@@ -167,14 +167,22 @@ class SyncCommandIT {
     @Test
     void deletes_nothing_after_a_failed_copy() throws Exception {
         putSynced("a", "a");
-        writeSynced("back\\slash", "refused by the web server");
-        before("GET", "a", () -> put("a", "changed"));
+        writeSynced("refused", "by the web server");
+        proxy.with((route, exchange) -> {
+            if (!route.endsWith("/refused")) {
+                return forward(exchange);
+            }
+            exchange.sendResponseHeaders(400, -1);
+            exchange.close();
+            return true;
+        });
 
         sync(1, local, drive, "--delete", ANY_NUMBER);
+        before("GET", "a", () -> put("a", "changed"));
         sync(3, drive, local, "--delete", ANY_NUMBER);
 
         assertThat(onDrive()).containsExactly("a");
-        assertThat(inLocal()).contains("back\\slash");
+        assertThat(inLocal()).contains("refused");
     }
 
     @Test

@@ -23,4 +23,13 @@ class FailureLogTest {
                     .containsExactly(true, false, false, true);
         }
     }
+
+    @Test
+    void a_name_in_a_message_cannot_forge_a_line() {
+        try (LogRecorder log = new LogRecorder()) {
+            FailureLog.error(LOG, "forging", new IllegalStateException(new IllegalArgumentException("a\nforged")));
+
+            assertThat(String.join("", log.lines())).contains("a\\nforged").doesNotContain("\nforged");
+        }
+    }
 }

@@ -7,6 +7,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
+import apidrive.client.cli.Table;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.config.ConfigException;
 import picocli.CommandLine;
@@ -31,7 +32,8 @@ abstract class NodeCommand extends Subcommand {
         try {
             return run(new Console(out(), err(), isQuiet));
         } catch (ConfigException e) {
-            return fail(ExitCode.USAGE, e.getMessage());
+            err().println("apidrive: " + e.getMessage());  // one line for each setting
+            return ExitCode.USAGE;
         } catch (CommandFailure e) {
             return fail(e.exitCode(), e.getMessage());
         } catch (IOException e) {
@@ -45,7 +47,7 @@ abstract class NodeCommand extends Subcommand {
     abstract int run(Console console) throws IOException, InterruptedException;
 
     private int fail(int exitCode, String message) {
-        err().println("apidrive: " + message);
+        err().println("apidrive: " + Table.printable(message));
         return exitCode;
     }
 }
