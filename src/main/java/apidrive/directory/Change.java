@@ -17,7 +17,6 @@ import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
 import apidrive.directory.log.ChangeTable;
@@ -40,7 +39,8 @@ public final class Change {
             INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner)
             SELECT space, ?, ?, now, COALESCE(?::timestamptz, now + make_interval(days => history_days)), ?
               FROM directory.space, (SELECT ?::timestamptz) AS given (now) WHERE space = ?""";
-    private static final String MARK_MOVED = "UPDATE directory.trash SET is_moved = true WHERE space = ? AND entry = ?";
+    private static final String MARK_MOVED =
+            "UPDATE directory.trash SET is_moved = true WHERE space = ? AND entry = ?";
 
     /**
      * A file or folder that is locked until this transaction ends.
@@ -176,7 +176,7 @@ public final class Change {
     public void leaveInTrash(Target source) throws SQLException {
         moveToTrash(source);
         Sql.run(connection, MARK_MOVED, source.space(), source.entry());
-        Renames.endShares(this, source.space(), source.entry());
+        Renames.endShares(connection, source.space(), source.entry());
     }
 
     /**
@@ -280,7 +280,7 @@ public final class Change {
     public WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition)
             throws SQLException {
         encryption.requireNames(folder.path().child(key));
-        Optional<Renames.Holder> holder = Renames.lockHolder(this, folder, key);
+        Optional<Renames.Holder> holder = Renames.lockHolder(connection, caller, now, folder, key);
         if (holder.filter(Renames.Holder::isRenamed).isPresent()) {
             condition.require(Optional.empty());
             return save(folder, key, holder.get(), draft);
@@ -336,11 +336,11 @@ public final class Change {
         if (renamed.backupKey().isPresent()) {
             String backupKey = renamed.backupKey().get();
             long backup = insertFile(folder, backupKey, VersionDraft.of(old).version(1, now)).orElseThrow();
-            DeadProperties.move(connection, folder.space(), file, backup);
+            EntryRows.moveProperties(connection, folder.space(), file, backup);
             log(List.of(Event.of(Action.MOVE, document).from(EntryPath.of(folder, backupKey, file)),
                     Event.of(Action.COPY, EntryPath.of(folder, backupKey, backup)).from(document)));
         } else {
-            Renames.takeBack(this, folder.space(), file);
+            Renames.takeBack(connection, folder.space(), file);
             addUsed(Quota.usedBy(connection, folder.space(), file));
         }
         return new WrittenVersion(replace(folder, file, old, draft), true, document);

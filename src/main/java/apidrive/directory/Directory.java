@@ -18,7 +18,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.history.History;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
@@ -279,7 +278,8 @@ public final class Directory {
         if (folder.entries().contains(source.entry())) {
             throw MALFORMED.because("a folder cannot be moved into itself");
         }
-        Optional<Renames.Holder> holder = Renames.lockHolder(change, folder, newPath.key())
+        Optional<Renames.Holder> holder = Renames
+                .lockHolder(change.connection(), change.caller(), change.now(), folder, newPath.key())
                 .filter(found -> !found.isRenamed() || canBecomeVersion(source, found));
         if (holder.isEmpty()) {
             if (source.folder() != folder.last()) {
@@ -295,7 +295,7 @@ public final class Directory {
             moveOntoFile(change, source, folder, newPath.key(), holder.get());
         }
         if (source.folder() == folder.last() && !from.isFolder() && !from.isPublic()) {
-            Renames.record(change, source.space(), source.entry());
+            Renames.record(change.connection(), change.caller(), change.now(), source.space(), source.entry());
         }
         long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
         change.log(Event.of(Action.MOVE, EntryPath.of(folder, newPath.key(), moved)).from(source.entryPath()));
@@ -316,7 +316,7 @@ public final class Directory {
         FileVersion old = change.current(folder.space(), holder.row(), key).orElseThrow();
         change.write(folder, key, VersionDraft.of(moved).orMediaTypeOf(old), Precondition.NONE);
         if (holder.isRenamed()) {
-            DeadProperties.move(change.connection(), source.space(), source.entry(), holder.row().entry());
+            EntryRows.moveProperties(change.connection(), source.space(), source.entry(), holder.row().entry());
         }
         if (source.path().isPublic() && moved.number() == 1) {
             change.delete(source.space(), source.entry());

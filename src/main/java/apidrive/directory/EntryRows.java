@@ -68,6 +68,10 @@ public final class EntryRows {
             SELECT entry FROM leaving""".formatted(Places.SAVE);
     private static final String SET_EXPLICIT =
             "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ? AND is_explicit <> ?";
+    private static final String DELETE_PROPERTIES =
+            "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
+    private static final String MOVE_PROPERTIES =
+            "UPDATE directory.dead_properties SET entry = ? WHERE space = ? AND entry = ?";
     private static final String CHILD = """
             SELECT entry FROM directory.entry AS child
              WHERE space = ? AND parent = ?
@@ -166,6 +170,17 @@ public final class EntryRows {
     /** Deletes files and empty folders. */
     public static void delete(Connection connection, int space, List<Long> entries, Instant now) throws SQLException {
         Sql.rows(connection, DELETE, row -> row, space, connection.createArrayOf("bigint", entries.toArray()), now);
+    }
+
+    /** Deletes the properties that WebDAV clients have set on an entry. */
+    public static void deleteProperties(Connection connection, int space, long entry) throws SQLException {
+        Sql.run(connection, DELETE_PROPERTIES, space, entry);
+    }
+
+    /** Passes the WebDAV properties of a file to another, which loses its own. */
+    static void moveProperties(Connection connection, int space, long from, long to) throws SQLException {
+        deleteProperties(connection, space, to);
+        Sql.run(connection, MOVE_PROPERTIES, to, space, from);
     }
 
     /** Whether a folder contains nothing but, possibly, an empty {@linkplain FilePath#asFile nameless file}. */

@@ -131,7 +131,10 @@ final class FolderRows {
         }
     }
 
-    /** Copies a folder into another, and returns the number of the copy. Throws FILE_EXISTS, TOO_LARGE and QUOTA_EXCEEDED. */
+    /**
+     * Copies a folder into another, and returns the number of the copy. Throws FILE_EXISTS, TOO_LARGE and
+     * QUOTA_EXCEEDED.
+     */
     static long copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
         Size size = Sql.first(change.connection(), COUNT, row -> new Size(row.getLong(1), row.getLong(2),

@@ -37,7 +37,9 @@ final class JettyServer {
     private static final int REQUEST_HEADER_BYTES = 32 * 1024;  // a long path and all metadata, percent-encoded
     private static final int RESPONSE_HEADER_BYTES = 40 * 1024;  // an answer can repeat what a request sent
     private static final int BUFFER_STEP_BYTES = 4096;
-    /** Allows percent signs, backslashes, control characters and empty names. Also needs WEB-INF/jetty-ee10-web.xml. */
+    /**
+     * Allows percent signs, backslashes, control characters and empty names. Also needs WEB-INF/jetty-ee10-web.xml.
+     */
     private static final UriCompliance ANY_FILE_NAME = UriCompliance.from(
             "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT,"
             + "SUSPICIOUS_PATH_CHARACTERS");

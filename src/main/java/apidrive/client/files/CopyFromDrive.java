@@ -50,8 +50,9 @@ public final class CopyFromDrive {
     }
 
     /**
-     * Changes the paths of a listing so that a file system can hold it: a file with the name of a folder gets a number,
-     * and {@code notes} is told. {@code isLocalFolder} names further folders, by paths without a slash at the end.
+     * Changes the paths of a listing so that a file system can hold it: a file with the name of a folder gets a
+     * number, and {@code notes} is told. {@code isLocalFolder} names further folders, by paths without a slash at the
+     * end.
      */
     public static void numberNamesakes(NavigableMap<String, DriveFile> listing, Predicate<String> isLocalFolder,
             Consumer<String> notes) {
@@ -60,7 +61,8 @@ public final class CopyFromDrive {
             if (!listing.get(path).isFolder() && isFolder.test(path)) {
                 int start = path.lastIndexOf('/') + 1;
                 String free = IntStream.iterate(2, number -> number + 1)
-                        .mapToObj(number -> path.substring(0, start) + FileName.numbered(path.substring(start), number))
+                        .mapToObj(number -> path.substring(0, start)
+                                + FileName.numbered(path.substring(start), number))
                         .filter(isFolder.or(listing::containsKey).negate()).findFirst().orElseThrow();
                 listing.put(free, listing.remove(path));
                 notes.accept("a folder has the name of the file " + path + ", so the file's copy is " + free);

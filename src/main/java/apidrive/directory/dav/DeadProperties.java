@@ -13,6 +13,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
@@ -38,8 +39,6 @@ public final class DeadProperties {
                SET properties = (saved.properties - ?::text[]) || excluded.properties, owner = excluded.owner
              WHERE saved.properties <> (saved.properties - ?::text[]) || excluded.properties
             RETURNING octet_length(properties::text)""";
-    private static final String DELETE = "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
-    private static final String MOVE = "UPDATE directory.dead_properties SET entry = ? WHERE space = ? AND entry = ?";
     /** Walks down the copy, and finds the original of each entry by its key. */
     private static final String PAIRS = """
             WITH RECURSIVE pair (space, entry, copy_space, copy) AS (
@@ -110,12 +109,6 @@ public final class DeadProperties {
         });
     }
 
-    /** Passes the properties of a file to another, which loses its own. Checks no rights. */
-    public static void move(Connection connection, int space, long from, long to) throws SQLException {
-        Sql.run(connection, DELETE, space, to);
-        Sql.run(connection, MOVE, to, space, from);
-    }
-
     /** Gives a copy, and everything in it, the properties of the original. Checks no right to the copy. */
     static void copy(Change change, FilePath from, FilePath to) throws SQLException {
         if (!change.allows(Action.ANNOTATE)) {
@@ -124,7 +117,7 @@ public final class DeadProperties {
         Connection connection = change.connection();
         Found original = FileLookup.requireRead(connection, from, change.caller());
         Found copy = PathLookup.require(connection, to, change.caller());
-        Sql.run(connection, DELETE, copy.space(), copy.last());
+        EntryRows.deleteProperties(connection, copy.space(), copy.last());
         Object[] pair = {original.space(), original.last(), copy.space(), copy.last()};
         Optional<Size> size = Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), pair);
         if (size.isPresent()) {

@@ -13,8 +13,8 @@ import java.time.Instant;
 public final class Places {
     /**
      * Saves the places of the rows of {@code entry} that the statement has in its table {@code leaving}. The parameter
-     * is the time of the change. Such a statement also sets {@code placed_at} of the entries that stay, to at least its
-     * old value, so the times of one entry never overlap, whatever the clocks of the nodes say.
+     * is the time of the change. Such a statement also sets {@code placed_at} of the entries that stay, to at least
+     * its old value, so the times of one entry never overlap, whatever the clocks of the nodes say.
      */
     public static final String SAVE = """
             INSERT INTO directory.place (space, entry, parent, key, since, until)

@@ -1,12 +1,13 @@
 package apidrive.directory.move;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.Change;
 import apidrive.directory.EntryRows;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
@@ -71,32 +72,34 @@ public final class Renames {
     private Renames() {
     }
 
-    /** Records that this change has renamed a private file within its folder, perhaps onto another. */
-    public static void record(Change change, int space, long file) throws SQLException {
-        Sql.run(change.connection(), RECORD, credential(change.caller()), file, space, change.now());
+    /** Records that the caller has now renamed a private file within its folder, perhaps onto another. */
+    public static void record(Connection connection, Caller caller, Instant now, int space, long file)
+            throws SQLException {
+        Sql.run(connection, RECORD, credential(caller), file, space, now);
     }
 
     /** Locks the entry that has a key in a folder, or else the file that the caller has just renamed from it. */
-    public static Optional<Holder> lockHolder(Change change, Found folder, String key) throws SQLException {
+    public static Optional<Holder> lockHolder(Connection connection, Caller caller, Instant now, Found folder,
+            String key) throws SQLException {
         boolean maySave = folder.inherited().has(Right.ADD) && folder.inherited().has(Right.CHANGE);
-        return Sql.first(change.connection(), LOCK, row -> {
+        return Sql.first(connection, LOCK, row -> {
             boolean isInTrash = row.getBoolean(5);
             boolean isBackup = !isInTrash && !row.getString(3).equals(key);
             return new Holder(
                     new EntryRows.Locked(row.getLong(1), Optional.ofNullable(row.getObject(2, Integer.class))),
                     isBackup || isInTrash, isBackup ? Optional.of(row.getString(3)) : Optional.empty());
-        }, folder.space(), folder.last(), key, maySave ? credential(change.caller()) : null,
-                change.now().minus(MAX_PAUSE), change.now());
+        }, folder.space(), folder.last(), key, maySave ? credential(caller) : null,
+                now.minus(MAX_PAUSE), now);
     }
 
     /** Ends the shares of a file that was moved onto another. */
-    public static void endShares(Change change, int space, long file) throws SQLException {
-        Sql.run(change.connection(), END_SHARES, space, file);
+    public static void endShares(Connection connection, int space, long file) throws SQLException {
+        Sql.run(connection, END_SHARES, space, file);
     }
 
     /** Takes a file that was renamed onto another off the list of the trash, and resumes its shares. */
-    public static void takeBack(Change change, int space, long file) throws SQLException {
-        Sql.run(change.connection(), TAKE_BACK, space, file);
+    public static void takeBack(Connection connection, int space, long file) throws SQLException {
+        Sql.run(connection, TAKE_BACK, space, file);
     }
 
     /** A client that sends the account's password has neither a credential nor a session. Null without sign-in. */

@@ -48,7 +48,8 @@ class FoldTest {
                 SELECT space, entry, entry FROM directory.entry
                  UNION ALL
                 SELECT child.space, top, child.entry
-                  FROM below JOIN directory.entry AS child ON (child.space, child.parent) = (below.space, below.entry)),
+                  FROM below JOIN directory.entry AS child
+                    ON (child.space, child.parent) = (below.space, below.entry)),
             sums AS (
                 SELECT space, top AS entry, COALESCE(sum(size), 0) AS bytes, count(size) AS files,
                        count(*) - 1 AS entries
