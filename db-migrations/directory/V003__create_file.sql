@@ -352,12 +352,17 @@ CREATE TABLE directory.trash (
     ends_at    timestamptz NOT NULL,
     is_partial boolean     NOT NULL DEFAULT false,
     is_moved   boolean     NOT NULL DEFAULT false,
+    deleted_by text,
+    group_id   uuid        NOT NULL DEFAULT gen_random_uuid(),
     PRIMARY KEY (space, entry),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
 
 -- Finds entries whose time in the trash has ended.
 CREATE INDEX trash_by_end ON directory.trash (ends_at);
+-- Find the last deletion of a client, and the items of a group in the order of restoring.
+CREATE INDEX trash_by_client ON directory.trash (deleted_by, space, deleted_at);
+CREATE INDEX trash_by_group ON directory.trash (group_id, octet_length(path), (-entry));
 
 COMMENT ON TABLE directory.trash IS 'One row per file or folder in the trash';
 COMMENT ON COLUMN directory.trash.space IS 'Space that contains the entry';
@@ -368,6 +373,9 @@ COMMENT ON COLUMN directory.trash.is_partial IS
     'Whether a file of this item has lost its last version, so that it is missing or older than when it was deleted';
 COMMENT ON COLUMN directory.trash.is_moved IS
     'Whether the entry was not deleted, but moved onto another file or to another space';
+COMMENT ON COLUMN directory.trash.deleted_by IS
+    'Name and address of the client, whose next deletion may join the group; null: none joins it';
+COMMENT ON COLUMN directory.trash.group_id IS 'Random id that the items which were deleted together have in common';
 COMMENT ON COLUMN directory.trash.ends_at IS 'When the entry is permanently deleted, with everything in it';
 
 -- Deleting a key in a bucket with versioning moves its file to the trash and adds two rows: one for the file, then

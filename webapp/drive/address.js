@@ -1,6 +1,6 @@
 // The URL fragment names a view, and may name a file in it that is open or has the focus:
 // #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared
-// #trash   #trash/family
+// #trash   #trash/family   #trash/family/ID-OF-A-GROUP
 
 import { encodePath } from '../shared/http.js';
 
@@ -14,7 +14,7 @@ export function currentAddress() {
 
 export const folderHash = ({ Space, Path }) => `#files/${encodePath(`${Space}/${Path}`)}`;
 
-export const trashHash = ({ Space }) => `#trash/${encodePath(Space)}`;
+export const trashHash = ({ Space, Group }) => `#trash/${encodePath(Space)}${Group ? `/${Group}` : ''}`;
 
 export const previewHash = (file) => `${currentAddress().hash}?open=${encodePath(file.key)}`;
 

@@ -94,7 +94,16 @@ export const deleteVersion = (file, version) => request('DELETE', file, { versio
 
 export const trash = (item) => request('POST', item, { trash: true });
 
-export const restore = (item) => send('POST', fileUrl({ ...item, Path: '' }, { restore: item.Number }));
+/** Restores an item of the trash to the item `to`, or else to its old path. */
+export const restore = async (item, to) => send('POST', fileUrl({ ...item, Path: '' },
+  { restore: item.Number, ...to && { to: (await stored(to)).Path } }));
+
+/** Restores what was deleted together. Resolves with the number of items that stay, because their names are taken. */
+export async function restoreGroup(group) {
+  const { IsComplete, Taken } = await send('POST', fileUrl({ ...group, Path: '' },
+    { restore: true, group: group.Group }));
+  return IsComplete ? Taken : restoreGroup(group);
+}
 
 export const deleteForever = (item) => send('DELETE', fileUrl({ ...item, Path: '' }, { trash: item.Number }));
 

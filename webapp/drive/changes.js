@@ -2,8 +2,9 @@
 
 import { openShareDialog } from './share-dialog.js';
 import { isFolder } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
 import { count, plural, sentence } from '../shared/format.js';
-import { confirmAction } from '../shared/forms.js';
+import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
 import { numbered } from '../shared/names.js';
 import { toast } from '../shared/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
@@ -11,8 +12,9 @@ import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
+import { membersOf } from './trash-groups.js';
 
-const MOST_COPIES = 100; // numbered names that a copy tries
+const MOST_COPIES = 100; // numbered names that a copy or a restore tries
 const PROGRESS_INTERVAL = 700; // ms
 const REASONS = {
   401: 'You are signed out. Reload the page to sign in.',
@@ -21,7 +23,9 @@ const REASONS = {
   409: 'The folder already has something with this name. Rename that first.',
 };
 
-const describe = (items) => (items.length === 1 ? `“${titleOf(items[0])}”` : plural(items.length, 'item'));
+const describe = (rows, items = membersOf(rows)) => (items.length === 1 ? `“${titleOf(items[0])}”`
+  : plural(items.length, 'item'));
+const numberedName = (item, number) => (isFolder(item) ? `${item.Name} (${number})` : numbered(item.Name, number));
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
 
 /** Makes the page load its view again. The item `focus` then gets the focus. */
@@ -57,7 +61,7 @@ export async function move(items) {
 export async function copy(items) {
   const folder = await pickFolder({ title: `Copy ${describe(items)}`, label: 'Copy here', items });
   if (folder) {
-    await changeEach(items, (item) => copyToFreeName(item, folder, isSame(parentOf(item), folder) ? 2 : 1),
+    await changeEach(items, (item) => toFreeName(api.copy, item, folder, isSame(parentOf(item), folder) ? 2 : 1),
       `copied to ${describe([folder])}`);
   }
 }
@@ -72,7 +76,39 @@ export function trash(items) {
 }
 
 /** Restores folders before the files that were in them, which would otherwise create these folders anew. */
-export const restore = (items) => changeEach(outerFirst(items), api.restore, 'restored');
+export async function restore(rows) {
+  const taken = [];
+  const restoreRow = async (row) => {
+    const left = await (row.members ? restoreGroup(row) : restoreItem(row));
+    left.forEach((item) => taken.push(item));
+    const numbers = new Set(left.map((item) => item.Number));
+    return membersOf([row]).filter((item) => !numbers.has(item.Number));
+  };
+  await changeEach(outerFirst(rows), restoreRow, 'restored');
+  if (taken.length > 0) {
+    offerOtherNames(taken);
+  }
+}
+
+/** Resolves with the items that stay in the trash, because their names are taken. */
+async function restoreGroup(row) {
+  const { entries = [] } = await api.restoreGroup(row) > 0 ? await api.listTrash(row.Space) : {};
+  const left = new Set(entries.map((entry) => entry.Number));
+  return row.members.filter((item) => left.has(item.Number));
+}
+
+const restoreItem = (item) => api.restore(item)
+  .then(() => [], (failure) => (failure.status === 409 ? [item] : Promise.reject(failure)));
+
+function offerOtherNames(items) {
+  const dialog = openDialog(items.length === 1 ? 'The name is taken' : 'Some names are taken');
+  const text = `${describe(items)} cannot come back as before, because other files are in the way. You can keep both, `
+    + `with a name such as “${numberedName(items[0], 2)}”.`;
+  dialog.show(form([el('p', {}, text)], [button('Leave in the trash', dialog.close), submit('Keep both')], () => {
+    dialog.close();
+    changeEach(items, (item) => toFreeName(api.restore, item, parentOf(item), 2), 'restored under another name');
+  }));
+}
 
 export const restoreVersion = (file, version) => changeEach([file], () => api.restoreVersion(file, version),
   'restored to the earlier version');
@@ -86,7 +122,7 @@ export function deleteForever(items) {
   const warning = Space === account.name ? ''
     : `This is the trash of ${describe([{ Space, Path: '' }])}, which other people use too. `;
   confirmChange(`Delete ${describe(items)} forever?`, `${warning}You cannot undo this.`, 'Delete forever',
-    () => changeEach(items, api.deleteForever, 'deleted forever'));
+    () => changeEach(membersOf(items), api.deleteForever, 'deleted forever'));
 }
 
 /** Closes the confirmation dialog at once, so that it does not cover the progress of the change. */
@@ -111,31 +147,33 @@ function undoTrash(items) {
   }, 'restored');
 }
 
-/** Tries "plan.pdf", "plan (2).pdf" and so on. */
-async function copyToFreeName(item, folder, number) {
-  const numberedName = isFolder(item) ? `${item.Name} (${number})` : numbered(item.Name, number);
-  const name = number === 1 ? item.Name : numberedName;
+/** Calls `put` with the item and "plan.pdf", "plan (2).pdf" and so on. */
+async function toFreeName(put, item, folder, number) {
   try {
-    await api.copy(item, into(folder, item, name));
+    await put(item, into(folder, item, number === 1 ? item.Name : numberedName(item, number)));
   } catch (failure) {
     if (failure.status !== 409 || number === MOST_COPIES) {
       throw failure;
     }
-    await copyToFreeName(item, folder, number + 1);
+    await toFreeName(put, item, folder, number + 1);
   }
 }
 
-/** Changes one item after the other, also after a failure. `undo` gets the items that were changed. */
+/**
+ * Changes one item after the other, also after a failure. `change` may resolve with an array of the items that it has
+ * changed instead. `undo` gets the items that were changed.
+ */
 async function changeEach(items, change, outcome, undo = null) {
   const changed = [];
   const failed = [];
+  const total = membersOf(items).length;
   let reason;
-  const progress = setInterval(() => toast(`Working… ${count(changed.length)} of ${count(items.length)} done`),
+  const progress = setInterval(() => toast(`Working… ${count(changed.length)} of ${count(total)} done`),
     PROGRESS_INTERVAL);
   for (const item of items) {
     try {
-      await change(item);
-      changed.push(item);
+      const result = await change(item);
+      (Array.isArray(result) ? result : [item]).forEach((one) => changed.push(one));
     } catch (failure) {
       failed.push(item);
       reason ??= REASONS[failure.status] ?? sentence(failure.message);
@@ -143,7 +181,8 @@ async function changeEach(items, change, outcome, undo = null) {
   }
   clearInterval(progress);
   toast([changed.length > 0 && `${describe(changed)} ${outcome}.`,
-    failed.length > 0 && `${describe(failed)} could not be ${outcome}. ${reason}`].filter(Boolean).join(' '),
+    failed.length > 0 && `${describe(failed)} could not be ${outcome}. ${reason}`].filter(Boolean).join(' ')
+    || `Nothing was ${outcome}.`,
   { undo: undo && changed.length > 0 ? () => undo(changed) : null, stays: failed.length > 0 });
   announceChange();
 }

@@ -10,10 +10,11 @@ import { signOut } from '../shared/session.js';
 import { toast } from '../shared/toast.js';
 import { account, foldersAbove, isOwn, isReceived, may, mayShare, titleOf, topFolders } from './account.js';
 import { folderHash, trashHash } from './address.js';
-import { createFolder, deleteForever, share } from './changes.js';
+import { createFolder, deleteForever, restore, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from './menu.js';
+import { grouped, membersOf } from './trash-groups.js';
 
 const byId = (id) => document.getElementById(id);
 
@@ -41,11 +42,12 @@ export function showFrame(currentView, uploads) {
   fill('used', used(view));
   fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
     el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
-      view.isTrash && view.items.length > 0
-        && button('Empty trash', () => deleteForever(currentView().items), 'danger')));
-  fill('tabs', view.isTrash && trashTabs(view));
+      view.isTrash && view.items.length > 0 && (view.group
+        ? button('Restore all', () => restore(grouped(currentView().items)), 'primary')
+        : button('Empty trash', () => deleteForever(currentView().items), 'danger'))));
+  fill('tabs', view.isTrash && !view.group && trashTabs(view));
   fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
-  byId('total').textContent = total(view.items);
+  byId('total').textContent = total(membersOf(view.items));
   allowSearch(!isEncrypted({ Space: view.folder?.Space ?? view.lockedSpace ?? view.space }));
 }
 
@@ -95,9 +97,10 @@ function used({ folder }) {
     space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed')];
 }
 
-function crumbs({ folder, title }) {
+function crumbs({ folder, title, space, group }) {
   const crumb = (href, text) => el('span', {}, el('a', { href }, text), icon('right'));
   return el('nav', { class: 'crumbs', 'aria-label': 'Folders' },
+    group && crumb(trashHash({ Space: space }), 'Trash'),
     folder && isReceived(folder) && crumb('#received', 'Shared with me'),
     folder && foldersAbove(folder).map((above) => crumb(folderHash(above), titleOf(above))), el('h1', {}, title));
 }

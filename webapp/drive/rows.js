@@ -6,7 +6,7 @@ import { bytes, date } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
 import { may, mayShare } from './account.js';
-import { folderHash, previewHash } from './address.js';
+import { folderHash, previewHash, trashHash } from './address.js';
 import { thumbnailUrl } from './api.js';
 import { restore, share } from './changes.js';
 import { order } from './sorting.js';
@@ -24,7 +24,7 @@ export function columnTitles(view, { onSort, onSelectAll }) {
     el('button', { type: 'button', click: () => onSort(column) }, text, column === order.column && icon('right')));
   return [cell('pick', checkbox('Select all', ({ target }) => onSelectAll(target.checked))), sortable('name', 'Name'),
     title('note', view.column.title), view.isTrash ? cell('size') : sortable('size', 'Size'),
-    sortable('changed', view.isTrash ? 'Deleted' : 'Changed'),
+    sortable('changed', view.isTrash ? 'Removed' : 'Changed'),
     title('actions', el('span', { class: 'spoken' }, 'Actions'))];
 }
 
@@ -34,7 +34,7 @@ export function itemRow(item, view, { onSelect, onMenu }) {
   menuButton.ariaHasPopup = 'menu';
   return el('div', { role: 'row' },
     cell('pick', checkbox(`Select: ${item.Name}`, onSelect)),
-    nameCell(item, !view.isTrash && hashOf(item)),
+    nameCell(item, view.isTrash ? item.members && trashHash(item) : hashOf(item)),
     cell('note', note ? [view.column.icon && icon(view.column.icon(item)), el('span', { title: note }, note)] : null),
     cell('size', item.Size >= 0 && bytes(item.Size)),
     cell('changed', item.ModifiedAt && el('time', { datetime: item.ModifiedAt }, date(item.ModifiedAt))),
@@ -59,7 +59,7 @@ const hashOf = (item) => (isFolder(item) ? folderHash(item) : may('read', item) 
 
 function nameCell(item, href) {
   const tile = tileOf(item);
-  const thumbnail = href && thumbnailUrl(item, THUMBNAIL_SIZE);
+  const thumbnail = href && !isFolder(item) && thumbnailUrl(item, THUMBNAIL_SIZE);
   if (thumbnail) {
     tile.append(el('img', { loading: 'lazy', src: thumbnail, alt: '', error: ({ target }) => target.remove(),
       load: ({ target }) => tile.replaceChildren(target) }));

@@ -10,10 +10,15 @@ import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf
 import { info, listFolder, listTrash, rememberId } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { lockedView } from './locked.js';
+import { grouped } from './trash-groups.js';
 
 const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
-const WAS_IN = { title: 'Was in', text: (item) => (item.IsPartial ? 'Incomplete · ' : '') + locationOf(item) };
+const WAS_IN = {
+  title: 'Was in',
+  text: (item) => [item.IsMoved && 'Moved', item.IsPartial && 'Incomplete', locationOf(item)].filter(Boolean)
+    .join(' · '),
+};
 const SHARED_WITH = {
   title: 'Shared with',
   text: (item) => {
@@ -117,8 +122,8 @@ function sharedItems(shares) {
     key, Space: share.Space, Path: share.Path, Name: titleOf(share) })));
 }
 
-/** Shows the trash of one space, so that emptying it affects no other. */
-async function trash(accountLoaded, [name]) {
+/** Shows the trash of one space, so that emptying it affects no other; or one group of that trash. */
+async function trash(accountLoaded, [name, group]) {
   await accountLoaded;
   const space = name || account.name;
   if (!topFolders().some(({ Space }) => Space === space)) {
@@ -132,11 +137,16 @@ async function trash(accountLoaded, [name]) {
   const { HistoryDays = 30, HistoryCutAt } = account.spaces.find(({ Name }) => Name === space) ?? {};
   const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
     + (entries.some(({ IsPartial }) => IsPartial) ? ' Incomplete items lack files or their last changes.' : '')
+    + (entries.some(({ IsMoved }) => IsMoved) ? ' Moved items were not deleted; restoring one makes a copy.' : '')
     + (HistoryCutAt ? ` ${HISTORY_CUT}` : '')
     + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '')
     + aboutUnreadable(unreadable);
-  return { title: 'Trash', isTrash: true, space, column: WAS_IN, about,
-    items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
-      ModifiedAt: entry.DeletedAt })),
-    empty: ['delete', 'The trash is empty', 'What you delete appears here.'] };
+  const items = entries.filter((entry) => !group || entry.Group === group).map((entry) => ({ ...entry,
+    key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry), ModifiedAt: entry.DeletedAt }));
+  const view = { isTrash: true, space, column: WAS_IN, about };
+  return group
+    ? { ...view, title: 'Removed together', group, items,
+      empty: ['delete', 'Nothing is left', 'Go back to the trash.'] }
+    : { ...view, title: 'Trash', items: grouped(items),
+      empty: ['delete', 'The trash is empty', 'What you delete appears here.'] };
 }

@@ -19,6 +19,7 @@ import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
+import apidrive.directory.history.TrashGroups;
 import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
@@ -36,11 +37,10 @@ public final class Change {
     private static final String TRASH_FOLDER =
             "SELECT entry FROM directory.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
     private static final String INSERT_TRASH = """
-            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner)
-            SELECT space, ?, ?, now, COALESCE(?::timestamptz, now + make_interval(days => history_days)), ?
+            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner, is_moved, deleted_by,
+                                         group_id)
+            SELECT space, ?, ?, now, COALESCE(?::timestamptz, now + make_interval(days => history_days)), ?, ?, ?, ?
               FROM directory.space, (SELECT ?::timestamptz) AS given (now) WHERE space = ?""";
-    private static final String MARK_MOVED =
-            "UPDATE directory.trash SET is_moved = true WHERE space = ? AND entry = ?";
 
     /**
      * A file or folder that is locked until this transaction ends.
@@ -157,14 +157,20 @@ public final class Change {
 
     /** Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes all of it. */
     public void moveToTrash(Target target, Instant endsAt) throws SQLException {
+        moveToTrash(target, endsAt, false);
+    }
+
+    private void moveToTrash(Target target, Instant endsAt, boolean isMoved) throws SQLException {
         if (!History.NO_END.equals(endsAt)) {
             addUsed(-Quota.usedBy(connection, target.space(), target.entry()));
         }
         long trash = Sql.first(connection, TRASH_FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
         EntryRows.move(connection, target.space(), target.entry(), trash,
                 target.entry() + (target.path().isFolder() ? "/" : ""), now);
+        String client = TrashGroups.client(caller, isMoved);
         Sql.run(connection, INSERT_TRASH, target.entry(), target.path().toString(), endsAt,
-                caller.ownerId(target.path()), now, target.space());
+                caller.ownerId(target.path()), isMoved, client,
+                TrashGroups.find(connection, target.space(), client, now), now, target.space());
         rows.add(1, target.path().toString());
         rows.addPlace(target.path());
     }
@@ -174,8 +180,7 @@ public final class Change {
      * end.
      */
     public void leaveInTrash(Target source) throws SQLException {
-        moveToTrash(source);
-        Sql.run(connection, MARK_MOVED, source.space(), source.entry());
+        moveToTrash(source, null, true);
         Renames.endShares(connection, source.space(), source.entry());
     }
 

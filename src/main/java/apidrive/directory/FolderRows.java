@@ -158,7 +158,7 @@ final class FolderRows {
         return copy;
     }
 
-    private static int bytes(FilePath path) {
+    static int bytes(FilePath path) {
         return path.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 

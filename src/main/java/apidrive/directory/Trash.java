@@ -8,6 +8,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -18,6 +20,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
+import apidrive.directory.history.TrashGroups;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -27,17 +30,25 @@ import apidrive.directory.right.Right;
  * hidden folder {@code trash/}, so moving a folder to the trash changes only one row. Thread-safe.
  */
 public final class Trash {
-    /** Lists only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
+    private static final int BATCH = 50;  // items of a group in one transaction, for which other writers wait
+    private static final int MAX_RESTORED = 1_000;  // in one call: a few seconds
+
+    /** Has only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id
               FROM directory.trash JOIN directory.entry USING (space, entry)
-             WHERE space = ? AND ends_at > ? AND entry > ?
+             WHERE space = ? AND ends_at > ?
                AND (? AND COALESCE(moved_at, deleted_at) > ?
                     OR EXISTS (SELECT FROM directory.right AS granted
                                 WHERE granted.space = trash.space AND granted.entry = trash.entry
                                   AND subject = ANY (?) AND may_delete
                                   AND (granted.ends_at IS NULL OR granted.ends_at > now())))
-             ORDER BY entry LIMIT ?""";
+            """;
+    private static final String PAGE = ITEMS + "AND entry > ? ORDER BY entry LIMIT ?";
+    /** A folder comes before the files that were in it. Of two items with one path, the newer file comes first. */
+    private static final String OF_GROUP = ITEMS + """
+            AND group_id = ? AND starts_with(path, ?) AND (octet_length(path), -entry) > (?, ?)
+            ORDER BY octet_length(path), -entry LIMIT ?""";
     private static final String REMOVE =
             "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? RETURNING ends_at";
     private static final String END =
@@ -53,9 +64,23 @@ public final class Trash {
      * @param path      its path before it was deleted
      * @param isPartial whether files are missing, or older than they were then
      * @param isMoved   whether it was not deleted, but moved onto another file or to another space
+     * @param group     the same for all items that were {@linkplain TrashGroups deleted together}
      */
     public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt, boolean isPartial,
-            boolean isMoved) {
+            boolean isMoved, UUID group) {
+    }
+
+    /**
+     * What a call has done with the items of a group.
+     *
+     * @param taken      the items that stay in the trash, because other files have their paths
+     * @param isComplete false if the call has ended at its limit, and must be repeated
+     */
+    public record Restored(int restored, int taken, boolean isComplete) {
+    }
+
+    /** The items that one transaction has tried, and how many of them it has restored. */
+    private record Batch(List<Item> items, int restored) {
     }
 
     private final Directory directory;
@@ -97,27 +122,107 @@ public final class Trash {
         return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
             PageBuilder<Item> page = new PageBuilder<>(limit, item -> item.path().pageBytes());
-            return page.read(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,
+            return page.read(connection, PAGE, row -> item(space, row), top.space(), directory.now(),
                     top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
-                    caller.subjects(connection), page.wanted());
+                    caller.subjects(connection), after, page.wanted());
         });
     }
 
-    /** Moves an item back to its old path. Throws FILE_NOT_FOUND, QUOTA_EXCEEDED and FILE_EXISTS. */
+    /**
+     * Moves an item back to its old path. A folder is {@linkplain FolderMerge merged} with one that has this path by
+     * now. Throws FILE_NOT_FOUND, QUOTA_EXCEEDED, and FILE_EXISTS if a file is in the way.
+     */
     public FilePath restore(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         return directory.change(Action.RESTORE, item.path(), caller, change -> {
-            Connection connection = change.connection();
-            // Another folder, with other rights, may have the old path by now.
-            Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
-            top.require(Right.READ);
-            if (Sql.first(connection, IS_PARTIAL, row -> true, top.space(), number).isPresent()
-                    && VisibleHistory.start(connection, top, caller, Right.READ).isAfter(VisibleHistory.ALL)) {
-                throw FORBIDDEN.because("only the owner can restore this, because it may now have earlier versions");
+            if (!restoreUnlessTaken(change, item)) {
+                throw Change.exists(item.path());
             }
-            restore(change, number, item.path());
             return item.path();
         });
+    }
+
+    /** Moves an item to a free path in the same space, and returns that. Throws like {@link #restore}. */
+    public FilePath restoreTo(long number, FilePath to, Caller caller) {
+        Item item = item(to.space(), number, caller);
+        FilePath path = item.path().destination(to);
+        return directory.change(Action.RESTORE, path, caller, change -> {
+            requireRestorer(change, item);
+            int space = change.destinationFolder(path).space();
+            FolderRows.requirePathsFit(change.connection(), space, number, item.path(), path);
+            restore(change, number, path);
+            return path;
+        });
+    }
+
+    /**
+     * Restores the items of a group that were in a folder, or were the folder itself, in several transactions. Throws
+     * like {@link #restore}, and the items that are restored by then stay so.
+     */
+    public Restored restoreGroup(FilePath folder, UUID group, Caller caller) {
+        caller.limit().requireNone();
+        int restored = 0;
+        int tried = 0;
+        Optional<Item> last = Optional.empty();
+        while (restored < MAX_RESTORED) {
+            Optional<Item> after = last;
+            Batch batch = directory.change(Action.RESTORE, folder, caller,
+                    change -> restoreBatch(change, folder, group, after));
+            restored += batch.restored();
+            tried += batch.items().size();
+            if (tried == 0) {
+                throw FILE_NOT_FOUND.because("the trash has no such group with items that you may restore there");
+            }
+            if (batch.items().size() < BATCH) {
+                return new Restored(restored, tried - restored, true);
+            }
+            last = Optional.of(batch.items().get(BATCH - 1));
+        }
+        return new Restored(restored, tried - restored, false);
+    }
+
+    private static Batch restoreBatch(Change change, FilePath folder, UUID group, Optional<Item> after)
+            throws SQLException {
+        Connection connection = change.connection();
+        Caller caller = change.caller();
+        Found top = PathLookup.find(connection, FilePath.parse(folder.space(), ""), caller);
+        List<Item> items = Sql.rows(connection, OF_GROUP, row -> item(folder.space(), row), top.space(), change.now(),
+                top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
+                caller.subjects(connection), group, folder.toString(),
+                after.map(item -> FolderRows.bytes(item.path())).orElse(-1),
+                after.map(item -> -item.number()).orElse(0L), BATCH);
+        int restored = 0;
+        for (Item item : items) {
+            restored += restoreUnlessTaken(change, item) ? 1 : 0;
+        }
+        return new Batch(items, restored);
+    }
+
+    private static boolean restoreUnlessTaken(Change change, Item item) throws SQLException {
+        requireRestorer(change, item);
+        Found present = PathLookup.find(change.connection(), item.path(), change.caller());
+        if (!present.exists()) {
+            restore(change, item.number(), item.path());
+            return true;
+        }
+        if (!FolderMerge.isPossible(change.connection(), item.number(), present)) {
+            return false;
+        }
+        remove(change, present.space(), item.number());
+        FolderMerge.run(change, item.number(), present);
+        change.log(Action.RESTORE, EntryPath.of(present));
+        return true;
+    }
+
+    /** Asks for the right to read the whole space: another folder, with other rights, may have the old path by now. */
+    private static void requireRestorer(Change change, Item item) throws SQLException {
+        Connection connection = change.connection();
+        Found top = PathLookup.find(connection, FilePath.parse(item.path().space(), ""), change.caller());
+        top.require(Right.READ);
+        if (Sql.first(connection, IS_PARTIAL, row -> true, top.space(), item.number()).isPresent()
+                && VisibleHistory.start(connection, top, change.caller(), Right.READ).isAfter(VisibleHistory.ALL)) {
+            throw FORBIDDEN.because("only the owner can restore this, because it may now have earlier versions");
+        }
     }
 
     /** Deletes an item at once, if the caller {@linkplain History#mayRemove may remove history}. */
@@ -138,15 +243,20 @@ public final class Trash {
     public static void restore(Change change, long number, FilePath path) throws SQLException {
         Found folder = change.folder(path.parent());
         folder.require(Right.ADD);
-        if (!usesQuota(change, REMOVE, folder.space(), number)) {
-            change.addUsed(Quota.usedBy(change.connection(), folder.space(), number));
-        }
+        remove(change, folder.space(), number);
         change.requireFree(folder, path);
         change.move(number, folder, path.key());
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }
         change.log(Action.RESTORE, EntryPath.of(folder, path.key(), number));
+    }
+
+    /** Takes an item off the list of the trash, so that its files count against the quota again. */
+    private static void remove(Change change, int space, long number) throws SQLException {
+        if (!usesQuota(change, REMOVE, space, number)) {
+            change.addUsed(Quota.usedBy(change.connection(), space, number));
+        }
     }
 
     /** Runs a statement that returns the end of an item. Throws FILE_NOT_FOUND if it was just restored or deleted. */
@@ -158,7 +268,7 @@ public final class Trash {
     private static Item item(String space, ResultSet row) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
-                Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7));
+                Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7), row.getObject(8, UUID.class));
     }
 
     private Item item(String space, long number, Caller caller) {

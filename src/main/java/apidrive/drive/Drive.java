@@ -239,6 +239,16 @@ public final class Drive {
         return services.trash().restore(space, item, caller);
     }
 
+    /** Restores an item of the trash to a free path in its space, and returns that path. */
+    public FilePath restoreTo(long item, FilePath to) {
+        return services.trash().restoreTo(item, to, caller);
+    }
+
+    /** Restores the items that were deleted together at or below a folder, except those whose paths are taken. */
+    public Trash.Restored restoreGroup(FilePath folder, UUID group) {
+        return services.trash().restoreGroup(folder, group, caller);
+    }
+
     /** Deletes an item of the trash for good. */
     public void deleteFromTrash(String space, long item) {
         services.trash().delete(space, item, caller);

@@ -250,6 +250,22 @@ class FileCommandsTest {
     }
 
     @Test
+    void restores_a_folder_that_was_removed_file_by_file() throws Exception {
+        Path file = write(folder.resolve("file"), "old");
+        for (String name : List.of("tax/a", "tax/sub/b", "other")) {
+            run("cp", file, "drive:/piecemeal/" + name);
+        }
+        run("rm", "drive:/piecemeal/tax/a", "drive:/piecemeal/tax/sub/b", "drive:/piecemeal/other");
+        run("cp", write(folder.resolve("file"), "new"), "drive:/piecemeal/tax/a");
+
+        assertThat(run("restore", "drive:/piecemeal/tax").err()).contains("--keep-both", "tax/a (2)");
+        assertThat(cat("drive:/piecemeal/tax/sub/b")).isEqualTo("old");
+        assertThat(run("restore", "--keep-both", "drive:/piecemeal/tax").code()).isZero();
+        assertThat(cat("drive:/piecemeal/tax/a") + cat("drive:/piecemeal/tax/a (2)")).isEqualTo("newold");
+        assertThat(run("restore").out()).contains("drive:/piecemeal/other");
+    }
+
+    @Test
     void only_the_uploader_and_an_administrator_remove_a_file() throws Exception {
         TestClient.of(node).put("/api/drive/files/public/theirs", new byte[] {1});
         assertThat(run("rm", "drive:/theirs").code()).isOne();

@@ -491,7 +491,8 @@ class DirectoryTest {
     }
 
     private static void restore(TreeMap<String, String> model, TreeMap<String, String> item) {
-        require(!model.containsKey(item.firstKey()), Problem.FILE_EXISTS);
+        require(item.keySet().stream().allMatch(path -> path.endsWith("/") || !model.containsKey(path)),
+                Problem.FILE_EXISTS);
         item.forEach((path, content) -> put(model, path, content));
     }
 

@@ -67,7 +67,8 @@ public final class FileDocuments {
     static Document item(Trash.Item item) {
         return new Document().with("Number", item.number()).with("Path", item.path().toString())
                 .with("Kind", item.path().isFolder() ? "folder" : "file").with("DeletedAt", item.deletedAt())
-                .with("EndsAt", item.endsAt()).with("IsPartial", item.isPartial());
+                .with("EndsAt", item.endsAt()).with("IsPartial", item.isPartial()).with("IsMoved", item.isMoved())
+                .with("Group", item.group().toString());
     }
 
     /** The strong entity tag, in its quotes: the SHA-256 of the bytes. */

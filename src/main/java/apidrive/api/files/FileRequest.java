@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.PageLimit;
@@ -67,6 +68,15 @@ final class FileRequest {
     /** Zero if the parameter is missing. */
     long number(String parameter) {
         return has(parameter) ? number(parameter, Long.MAX_VALUE) : 0;
+    }
+
+    /** Reads a parameter that is an id. Throws MALFORMED. */
+    UUID uuid(String parameter) {
+        try {
+            return UUID.fromString(text(parameter));
+        } catch (IllegalArgumentException e) {
+            throw MALFORMED.because(parameter + " is not a UUID", e);
+        }
     }
 
     /** Where a page ends. Without the parameter {@code limit}, a page of versions has as many as fit. */

@@ -144,14 +144,31 @@ public final class FilesHandler extends FileRoutes {
             return Answer.of(204);
         }
         if (request.has("restore")) {
-            request.allowOnly("restore");
-            return moved(request, drive.restore(path.space(), request.number("restore")), secret);
+            return request.has("group") ? restoreGroup(request, drive)
+                    : moved(request, restore(request, drive), secret);
         }
         if (request.isSet("touch")) {
             request.allowOnly("touch");
             return touch(request, drive);
         }
         throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, touch and zip");
+    }
+
+    private static FilePath restore(FileRequest request, Drive drive) {
+        request.allowOnly("restore", "to");
+        long item = request.number("restore");
+        return request.has("to") ? drive.restoreTo(item, request.path("to"))
+                : drive.restore(request.path().space(), item);
+    }
+
+    private static Answer restoreGroup(FileRequest request, Drive drive) {
+        request.allowOnly("restore", "group");
+        if (!request.text("restore").isEmpty() || !request.path().isFolder()) {
+            throw MALFORMED.because("with group, restore has no value, and the path is that of a folder");
+        }
+        Trash.Restored result = drive.restoreGroup(request.path(), request.uuid("group"));
+        return request.answer(new Document().with("Restored", result.restored()).with("Taken", result.taken())
+                .with("IsComplete", result.isComplete()));
     }
 
     private static Answer touch(FileRequest request, Drive drive) {

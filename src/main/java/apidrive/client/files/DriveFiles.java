@@ -228,10 +228,26 @@ public final class DriveFiles {
         return unreadable;
     }
 
-    /** Moves an item of the trash back to its old path. */
-    void restore(DrivePath top, Document item) throws InterruptedException {
-        requireSuccess(top, change("POST", top, "?restore=" + item.number("Number").orElseThrow(), Map.of(),
-                () -> Outcome.UNKNOWN));
+    /** Moves an item of the trash to {@code to}, or else to its old path. Returns false if that is taken. */
+    boolean restore(DrivePath top, Document item, Optional<DrivePath> to) throws InterruptedException {
+        ServerResponse answer = change("POST", top, "?restore=" + item.number("Number").orElseThrow()
+                + to.map(path -> "&to=" + ServerUrl.encoded(stored(path).path())).orElse(""), Map.of(),
+                () -> Outcome.UNKNOWN);
+        if (answer.problem().equals(Optional.of(Problem.FILE_EXISTS))) {
+            return false;
+        }
+        requireSuccess(top, answer);
+        return true;
+    }
+
+    /** Restores the items of a group that were at or below a folder. Returns false if some paths are taken. */
+    boolean restoreGroup(DrivePath folder, String group) throws InterruptedException {
+        Document answer;
+        do {
+            answer = requireSuccess(folder, change("POST", folder, "?restore&group=" + ServerUrl.encoded(group),
+                    Map.of(), () -> Outcome.UNKNOWN)).document();
+        } while (!answer.get("IsComplete", Boolean.class).orElseThrow());
+        return answer.number("Taken").orElseThrow() == 0;
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import apidrive.client.http.ServerUrl;
+import apidrive.common.name.FileName;
 
 /**
  * A path on the drive as a user types it, such as {@code drive:/photos/cat.jpg} or {@code drive:@team/plan.txt}.
@@ -68,6 +69,18 @@ public record DrivePath(Optional<String> space, String path) {
 
     DrivePath asFile() {
         return path.endsWith("/") ? new DrivePath(space, path.substring(0, path.length() - 1)) : this;
+    }
+
+    /** Whether a path in the same space is this folder, or below it. */
+    boolean contains(String other) {
+        return other.startsWith(asFolder().path);
+    }
+
+    /** The same place with a {@linkplain FileName#numbered numbered} name. */
+    DrivePath numbered(int number) {
+        String file = asFile().path;
+        String numbered = file.substring(0, file.length() - name().length()) + FileName.numbered(name(), number);
+        return new DrivePath(space, isFolder() ? numbered + "/" : numbered);
     }
 
     /** Resolves a relative path against this folder; an empty path gives the folder itself. */

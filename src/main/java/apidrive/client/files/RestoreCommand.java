@@ -1,9 +1,16 @@
 package apidrive.client.files;
 
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -13,23 +20,38 @@ import apidrive.client.http.Http;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code restore}: lists the trash of the drive, and takes files and folders out of it. */
 @Command(name = "restore", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Restores files and folders from the trash of the drive.",
-    "Without a path, it lists what you can restore, with the time of removal and the old path. The path "
-    + "drive:@NAME/ lists the trash of another space."}, footer = {
+    "Without a path, it lists what you can restore, with the time of removal and the old path; what was removed "
+    + "together is in one paragraph. The path drive:@NAME/ lists the trash of another space. A folder comes back "
+    + "with the files that were last removed from it together, also if they were removed one by one."}, footer = {
     "  apidrive restore",
-    "  apidrive restore drive:/photos/cat.jpg"})
+    "  apidrive restore drive:/photos/cat.jpg",
+    "  apidrive restore --keep-both drive:/photos"})
 public final class RestoreCommand extends Subcommand {
-    private static final String ROW = "%-24s  %s%s%n";
+    private static final String ROW = "%-24s  %s%s%s%n";
+    private static final int MAX_NUMBER = 100;  // of a name such as "a (2).txt"
+    private static final Comparator<Document> BY_TIME =
+            Comparator.comparing(item -> Instant.parse(item.text("DeletedAt").orElseThrow()));
 
     @Parameters(paramLabel = "PATH", arity = "0..*", description = "Old paths of the files and folders.")
     private List<DrivePath> paths = List.of(DrivePath.TOP);
 
+    @Option(names = "--together", description = "Also restores all that was removed together with PATH.")
+    private boolean isTogether;
+
+    @Option(names = "--keep-both", description = "If a name is taken, restores under one with a number: a (2).txt.")
+    private boolean keepsBoth;
+
     @Mixin
     private DriveOptions drive;
+
+    /** So that a file is no error after its folder has brought it back. */
+    private final Set<DrivePath> restored = new HashSet<>();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -48,23 +70,81 @@ public final class RestoreCommand extends Subcommand {
                     + "cannot be decrypted; they were changed on the server");
         }
         if (path.equals(top)) {
-            PrintWriter out = out();
-            trash.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), top, Table.value(item, "Path")));
-            out.flush();
-        } else {
-            files.restore(top, last(trash, path).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
-                    path + " is not in the trash; to list the trash, run apidrive restore " + top)));
+            print(top, trash);
+        } else if (!restored.contains(path.asFile())) {
+            restore(path, trash, files);
         }
     }
 
-    /** Returns the item most recently removed from this path, preferring a file to a folder. */
-    private static Optional<Document> last(List<Document> trash, DrivePath path) {
-        return last(trash, path.path()).or(() -> last(trash, path.asFolder().path()));
+    private void print(DrivePath top, List<Document> trash) {
+        PrintWriter out = out();
+        String separator = "";
+        for (List<Document> group : trash.stream().sorted(BY_TIME)
+                .collect(Collectors.groupingBy(RestoreCommand::group, LinkedHashMap::new, Collectors.toList()))
+                .values()) {
+            out.printf(separator);
+            group.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), top, Table.value(item, "Path"),
+                    isMoved(item) ? "  (moved, not deleted)" : ""));
+            separator = "%n";
+        }
+        out.flush();
     }
 
-    private static Optional<Document> last(List<Document> trash, String path) {
-        return trash.stream().filter(item -> item.text("Path").equals(Optional.of(path)))
-                .reduce((before, after) -> after.text("DeletedAt").orElse("")
-                .compareTo(before.text("DeletedAt").orElse("")) < 0 ? before : after);
+    private void restore(DrivePath path, List<Document> trash, DriveFiles files) throws InterruptedException {
+        DrivePath top = path.top();
+        Document last = last(trash, path).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
+                path + " is not in the trash; to list the trash, run apidrive restore " + top));
+        if (!isTogether && !path.asFolder().contains(path(last))) {
+            restoreTaken(top, files.restore(top, last, Optional.empty()) ? List.of() : List.of(last), files);
+            return;
+        }
+        DrivePath folder = isTogether ? top : path.asFolder();
+        Predicate<Document> isWanted = item -> group(item).equals(group(last)) && folder.contains(path(item));
+        if (!files.restoreGroup(folder, group(last))) {
+            List<Document> left = new ArrayList<>();
+            files.listTrash(top, left::add);
+            restoreTaken(top, left.stream().filter(isWanted).toList(), files);
+        }
+        trash.stream().filter(isWanted).forEach(item -> restored.add(top.child(path(item)).asFile()));
+    }
+
+    private void restoreTaken(DrivePath top, List<Document> items, DriveFiles files) throws InterruptedException {
+        if (!items.isEmpty() && !keepsBoth) {
+            DrivePath first = top.child(path(items.get(0)));
+            throw new CommandFailure(ExitCode.FAILED, first + (items.size() == 1 ? " is" : " and "
+                    + (items.size() - 1) + " more are") + " still in the trash, because other files are in the way; "
+                    + "add --keep-both to restore under a name such as " + first.numbered(2));
+        }
+        for (Document item : items) {
+            DrivePath old = top.child(path(item));
+            int number = 2;
+            while (!files.restore(top, item, Optional.of(old.numbered(number)))) {
+                if (++number > MAX_NUMBER) {
+                    throw new CommandFailure(ExitCode.FAILED, old + ": all names with a number are taken");
+                }
+            }
+            out().println(Table.printable(old + " is restored as " + old.numbered(number)));
+            out().flush();
+        }
+    }
+
+    /** Returns the file most recently removed from this path, or else the last item at or below this folder. */
+    private static Optional<Document> last(List<Document> trash, DrivePath path) {
+        DrivePath folder = path.asFolder();
+        return trash.stream().filter(item -> !path.isFolder() && path(item).equals(path.path())).max(BY_TIME)
+                .or(() -> trash.stream().filter(item -> isMoved(item) ? path(item).equals(folder.path())
+                        : folder.contains(path(item))).max(BY_TIME));
+    }
+
+    private static String path(Document item) {
+        return item.text("Path").orElseThrow();
+    }
+
+    private static String group(Document item) {
+        return item.text("Group").orElseThrow();
+    }
+
+    private static boolean isMoved(Document item) {
+        return item.get("IsMoved", Boolean.class).orElseThrow();
     }
 }

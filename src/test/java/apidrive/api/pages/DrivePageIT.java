@@ -149,15 +149,18 @@ class DrivePageIT extends PageFixture {
         awaitNames("c.txt");
 
         browser.click("Trash");
-        awaitNames("a.txt", "b.txt");
+        awaitNames("Notes: a.txt and b.txt");
         browser.assertFitsAndIsAccessible("drive-trash");
-        browser.click("Restore: b.txt");
-        awaitNames("a.txt");
-        browser.click("Empty trash");
-        browser.click("Delete forever");
-        browser.awaitText("The trash is empty");
-        browser.driver.navigate().back();
-        awaitNames("b.txt", "c.txt");
+        browser.click("Notes: a.txt and b.txt");
+        awaitNames("a.txt", "b.txt");
+        mara.write(FILES + "Notes/a.txt", "newer");
+        browser.click("Restore all");
+        browser.awaitText("“a (2).txt”");
+        browser.screenshot("drive-trash-name-taken");
+        browser.click("Keep both");
+        awaitNames();
+        assertThat(mara.read(FILES + "Notes/a%20(2).txt")).isEqualTo("text of a.txt");
+        assertThat(mara.read(FILES + "Notes/b.txt")).isEqualTo("text of b.txt");
     }
 
     @Test

@@ -1,0 +1,84 @@
+package apidrive.directory.move;
+
+import static apidrive.common.problem.Problem.FILE_EXISTS;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.directory.Precondition.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import apidrive.directory.Trash;
+import org.junit.jupiter.api.Test;
+
+class TrashTest extends RowsOnly {
+    @Test
+    void a_group_has_what_one_client_deletes_without_a_pause() {
+        List<String> parallel = IntStream.range(0, 8).mapToObj(number -> "ada/f/" + number).toList();
+        parallel.forEach(file -> put(ada, file, 1));
+        List.of("ada/f/bob", "ada/f/moved", "ada/f/onto", "ada/f/late").forEach(file -> put(ada, file, 1));
+        share(ada, "ada/f/", bob);
+
+        parallel.stream().map(file -> CompletableFuture.runAsync(() -> trash.add(path(file), ada, NONE),
+                work -> new Thread(work).start())).toList().forEach(CompletableFuture::join);
+        trash.add(path("ada/f/bob"), bob, NONE);
+        move(ada, "ada/f/moved", "ada/f/onto");
+        passed = Duration.ofSeconds(11);
+        trash.add(path("ada/f/late"), ada, NONE);
+
+        assertThat(items(ada).subList(0, 8).stream().map(Trash.Item::group).distinct()).hasSize(1);
+        assertThat(items(ada).stream().map(Trash.Item::group).distinct()).hasSize(4);
+    }
+
+    @Test
+    void a_group_comes_back_with_its_folder_except_where_names_are_taken() {
+        List<String> files = IntStream.range(0, 60).mapToObj(number -> "ada/f/sub/" + number).toList();
+        files.forEach(file -> put(ada, file, 1));
+        put(ada, "ada/elsewhere", 1);
+        long folder = id(ada, "ada/f/sub/");
+        files.forEach(file -> trash.add(path(file), ada, NONE));
+        trash.add(path("ada/f/sub/"), ada, NONE);
+        trash.add(path("ada/elsewhere"), ada, NONE);
+        UUID group = items(ada).get(0).group();
+
+        assertThatThrownBy(() -> trash.restoreGroup(path("ada/"), group, bob)).matches(FILE_NOT_FOUND::matches);
+        assertThat(trash.restoreGroup(path("ada/f/"), group, ada)).isEqualTo(new Trash.Restored(61, 0, true));
+        assertThat(id(ada, "ada/f/sub/")).isEqualTo(folder);
+        assertThat(used("ada")).isEqualTo(60);
+
+        put(ada, "ada/elsewhere", 2);
+        assertThat(trash.restoreGroup(path("ada/"), group, ada)).isEqualTo(new Trash.Restored(0, 1, true));
+        trash.restoreTo(items(ada).get(0).number(), path("ada/elsewhere (2)"), ada);
+        assertThat(sizes(ada, "ada/elsewhere (2)")).containsExactly(1L);
+    }
+
+    @Test
+    void a_folder_is_restored_after_a_file_that_was_in_it() {
+        put(ada, "ada/trip/day/a", 1);
+        put(ada, "ada/trip/day/b", 2, 3);
+        put(ada, "ada/trip/c", 4);
+        share(ada, "ada/trip/", bob);
+        long moved = id(ada, "ada/trip/day/b");
+        trash.add(path("ada/trip/day/a"), ada, NONE);
+        trash.add(path("ada/trip/"), ada, NONE);
+        List<Trash.Item> items = items(ada);
+
+        trash.restore("ada", items.get(1).number(), ada);
+        put(ada, "ada/trip/c", 5);
+        assertThatThrownBy(() -> trash.restore("ada", items.get(0).number(), ada)).matches(FILE_EXISTS::matches);
+        move(ada, "ada/trip/c", "ada/trip/private");
+        trash.restore("ada", items.get(0).number(), ada);
+
+        assertThat(sizes(ada, "ada/trip/day/a")).containsExactly(1L);
+        assertThat(sizes(ada, "ada/trip/day/b")).containsExactly(3L, 2L);
+        assertThat(sizes(ada, "ada/trip/c")).containsExactly(4L);
+        assertThat(used("ada")).isEqualTo(13);
+        assertThat(items(ada)).isEmpty();
+        assertThat(database.number("SELECT count(*) FROM directory.place WHERE entry = " + moved)).isOne();
+        assertThatThrownBy(() -> sizes(bob, "ada/trip/private")).matches(FILE_NOT_FOUND::matches);
+    }
+}
