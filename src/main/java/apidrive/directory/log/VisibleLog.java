@@ -1,0 +1,108 @@
+package apidrive.directory.log;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.Sql;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.VisibleHistory;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.CredentialLimit;
+import apidrive.directory.right.Right;
+
+/**
+ * The part of a space's log that a caller may see. It is valid in the transaction that has made it.
+ *
+ * <p>Owners, members and administrators see all of it. A recipient sees what has happened in a shared file or folder
+ * since it was shared, and a credential that is limited to a folder sees only what has happened there. Of a move
+ * across such a border they see one path. They see no other shares. An administrator's reads are not changes.
+ */
+public final class VisibleLog {
+    /** By the number of each entry that is shared with the caller: since when. */
+    private static final String STARTS = """
+            SELECT jsonb_object_agg(entry, created_at ORDER BY created_at DESC)
+              FROM directory.share JOIN directory.right USING (space, entry, subject)
+             WHERE subject = ANY (?) AND space = ? AND may_see AND (ends_at IS NULL OR ends_at > now())""";
+    /** Whether the caller may see the path {@code %1$s}, along which the entries {@code %2$s} were. */
+    private static final String SEES = """
+            (limit_entry IS NULL OR limit_entry = ANY (%2$s) AND starts_with(%1$s, limit_path))
+            AND (starts IS NULL OR EXISTS (SELECT FROM unnest(%2$s) AS above
+                                            WHERE (starts ->> above::text)::timestamptz <= logged_at))""";
+    /** The source of a file's move may have been another file, so a share of the file itself does not reveal it. */
+    private static final String SELECT = """
+            WITH viewer (starts, limit_entry, limit_path, sees_shares, sees_actors) AS MATERIALIZED (
+                SELECT ?::jsonb, ?::bigint, ?::text, ?::boolean, ?::boolean)
+            SELECT position, at, CASE WHEN sees_actors THEN actor END AS actor, action, entry, is_folder, files,
+                   CASE WHEN sees_path THEN path END AS path, CASE WHEN sees_old_path THEN old_path END AS old_path,
+                   detail
+              FROM directory.change, LATERAL (
+                   SELECT sees_shares, sees_actors, %s AS sees_path, old_path IS NOT NULL AND %s AS sees_old_path
+                     FROM viewer OFFSET 0) AS seen
+             WHERE space = ? AND position > 0 AND (sees_path OR sees_old_path AND action = 'move')
+               AND action <> 'read' AND (sees_shares OR action NOT IN ('share', 'unshare'))
+            """.formatted(SEES.formatted("path", "folders || entry"),
+            SEES.formatted("old_path", "old_folders || CASE WHEN is_folder AND action = 'move' THEN entry END"));
+
+    private final int space;
+    private final Caller caller;
+    private final Optional<String> starts;  // empty: the caller's right is not a share
+    private final boolean seesActors;
+
+    private VisibleLog(Found top, Caller caller, Optional<String> starts) {
+        this.space = top.space();
+        this.caller = caller;
+        this.starts = starts;
+        this.seesActors = caller.isAdministrator() || caller.account().isPresent() && !top.path().isPublic();
+    }
+
+    /** Returns empty if there is no such space, or if the caller may see nothing in it. A link sees no log. */
+    public static Optional<VisibleLog> of(Connection connection, String space, Caller caller) throws SQLException {
+        if (caller.isLink() || !isWithinLimit(connection, space, caller)) {
+            return Optional.empty();
+        }
+        Caller account = caller.withoutLimit();
+        Found top = PathLookup.find(connection, new FilePath(space, List.of()), account);
+        if (top.isVisible() && VisibleHistory.start(connection, top, account, Right.SEE).equals(VisibleHistory.ALL)) {
+            return Optional.of(new VisibleLog(top, caller, Optional.empty()));
+        }
+        return Sql.first(connection, STARTS, row -> Optional.ofNullable(row.getString(1)),
+                account.subjects(connection), top.space()).orElseThrow()
+                .map(starts -> new VisibleLog(top, caller, Optional.of(starts)));
+    }
+
+    /** The number of the space. */
+    public int space() {
+        return space;
+    }
+
+    /**
+     * Returns the visible rows that have their position.
+     *
+     * @param rest continues the statement's WHERE, such as {@code AND position > ? ORDER BY position}. It can use the
+     *             columns of {@code change}, and the conditions {@code sees_path} and {@code sees_old_path}
+     */
+    public Page<LoggedChange> page(Connection connection, PageLimit limit, String rest, Object... values)
+            throws SQLException {
+        Optional<CredentialLimit.Folder> folder = caller.limit().folder().filter(own -> !own.path().isTop());
+        Object[] viewer = {starts.orElse(null), folder.map(CredentialLimit.Folder::entry).orElse(null),
+            folder.map(own -> own.path().toString()).orElse(null), starts.isEmpty() && !caller.limit().isLimited(),
+            seesActors, space};
+        return new PageBuilder<>(limit, LoggedChange::pageBytes).read(connection, SELECT + rest, LoggedChange::of,
+                Stream.concat(Arrays.stream(viewer), Arrays.stream(values)).toArray());
+    }
+
+    private static boolean isWithinLimit(Connection connection, String space, Caller caller) throws SQLException {
+        Optional<FilePath> folder = caller.limit().path();
+        return folder.isEmpty()
+                || folder.get().space().equals(space) && PathLookup.find(connection, folder.get(), caller).isVisible();
+    }
+}
