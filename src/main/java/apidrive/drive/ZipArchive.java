@@ -110,7 +110,7 @@ public final class ZipArchive implements AutoCloseable {
     }
 
     private void write(Item item, Output zip) throws IOException {
-        ZipArchiveEntry entry = new ZipArchiveEntry(item.name());
+        ZipArchiveEntry entry = new IdentityEntry(item.name());
         if (entry.isDirectory()) {
             zip.begin(entry, item.createdAt(), UnixStat.DIR_FLAG | UnixStat.DEFAULT_DIR_PERM, 0);
         } else {
@@ -131,6 +131,23 @@ public final class ZipArchive implements AutoCloseable {
                 .map(encodings -> "." + encodings.toLowerCase(Locale.ROOT).replaceAll("[, ]+", ".")
                         .replaceAll("(x-)?gzip", "gz").replace("zstd", "zst")).orElse("");
         return entry.name().endsWith(suffix) ? "" : suffix;
+    }
+
+    /** The library has a map of all entries. Names with equal hash codes would make it take quadratic time. */
+    static final class IdentityEntry extends ZipArchiveEntry {
+        IdentityEntry(String name) {
+            super(name);
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(this);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return this == other;
+        }
     }
 
     /** Closing only frees native memory. The usual close would make an archive look complete after a failure. */
