@@ -40,6 +40,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private volatile int trailerBytes;
     private volatile int bufferBytes;
     private volatile boolean isEvicted;
+    private volatile boolean hasWriteFailed;
 
     CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory) {
         super(http, connector, endPoint);
@@ -97,7 +98,13 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                 if (request != null && request.getAttribute(SlowClientFilter.REACHED) == null) {
                     getGenerator().setPersistent(false);
                 }
-                super.send(head, response, isLast, content, callback);
+                super.send(head, response, isLast, content, new Callback.Nested(callback) {
+                    @Override
+                    public void failed(Throwable failure) {
+                        hasWriteFailed = true;
+                        super.failed(failure);
+                    }
+                });
             }
         };
     }
@@ -107,6 +114,9 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
         return new RequestHandler() {
             @Override
             public void startRequest(String method, String uri, HttpVersion version) {
+                if (hasWriteFailed || !getEndPoint().isOpen()) {  // Jetty would run all requests in its buffer
+                    throw new HttpException.RuntimeException(HttpStatus.BAD_REQUEST_400, "the connection has ended");
+                }
                 setItems(HeaderMemory.itemsOfUrl(uri));
                 super.startRequest(method, uri, version);
             }
