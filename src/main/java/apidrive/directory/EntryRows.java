@@ -72,6 +72,11 @@ public final class EntryRows {
             "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
     private static final String MOVE_PROPERTIES =
             "UPDATE directory.dead_properties SET entry = ? WHERE space = ? AND entry = ?";
+    private static final String NAMELESS_BYTES = """
+            SELECT entry FROM directory.entry AS child
+             WHERE space = ? AND parent = ? AND key = ''
+               AND (SELECT max(size) > 0 FROM directory.version JOIN directory.content USING (space, content)
+                     WHERE space = child.space AND entry = child.entry)""";
     private static final String CHILD = """
             SELECT entry FROM directory.entry AS child
              WHERE space = ? AND parent = ?
@@ -181,6 +186,11 @@ public final class EntryRows {
     static void moveProperties(Connection connection, int space, long from, long to) throws SQLException {
         deleteProperties(connection, space, to);
         Sql.run(connection, MOVE_PROPERTIES, to, space, from);
+    }
+
+    /** Whether a folder has a {@linkplain FilePath#asFile nameless file} with bytes in any of its versions. */
+    public static boolean hasNamelessBytes(Connection connection, int space, long folder) throws SQLException {
+        return Sql.first(connection, NAMELESS_BYTES, row -> row.getLong(1), space, folder).isPresent();
     }
 
     /** Whether a folder contains nothing but, possibly, an empty {@linkplain FilePath#asFile nameless file}. */

@@ -16,6 +16,7 @@ import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
+import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.log.EntryPath;
@@ -102,6 +103,9 @@ public final class Buckets {
             if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().items()
                     .isEmpty()) {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
+            }
+            if (EntryRows.hasNamelessBytes(change.connection(), bucket.space(), bucket.entry())) {
+                throw FOLDER_NOT_EMPTY.because("the bucket was once a key that ends in a slash, and has its bytes");
             }
             change.moveToTrash(change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
             MultipartRows.expire(change, bucket.space(), name);

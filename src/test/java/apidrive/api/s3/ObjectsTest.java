@@ -247,6 +247,18 @@ class ObjectsTest {
     }
 
     @Test
+    void a_bucket_is_not_deleted_with_the_bytes_of_its_own_folder() {
+        put("dir/", "one");
+        String dav = "/dav/alice/" + bucket;
+        alice.call("MOVE", dav + "/dir/", new byte[0], "Destination", dav + "-top/").is(201);
+
+        assertThat(error(() -> s3.deleteBucket(r -> r.bucket(bucket + "-top")))).isEqualTo("409 BucketNotEmpty");
+
+        alice.call("MOVE", dav + "-top/", new byte[0], "Destination", dav + "/dir/").is(201);
+        assertThat(get("dir/")).isEqualTo("one");
+    }
+
+    @Test
     void pages_equal_the_sorted_keys_with_any_prefix_and_delimiter() {
         List<String> keys = List.of("a", "a-b", "a-b/c", "a/", "a//b", "a/b", "a/b-c", "a/b/", "a/b/c", "a0", "b/a/b",
                 "b/c d+%", "\uFF21", "😀/a");
