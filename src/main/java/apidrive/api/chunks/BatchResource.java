@@ -100,7 +100,10 @@ public final class BatchResource {
         leases.requireStill(owner, request);
         return out -> {
             for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
-                retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
+                answerEach(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), ids -> {
+                    leases.requireStill(owner, request);
+                    return chunks.retrieve(ids);
+                }, BatchResource::retrieved, out);
             }
         };
     }
@@ -114,7 +117,10 @@ public final class BatchResource {
         leases.requireStill(owner, request);
         return out -> {
             for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
-                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
+                answerEach(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), ids -> {
+                    leases.requireStill(owner, request);
+                    return leases.renew(ids, owner);
+                }, BatchResource::renewed, out);
             }
         };
     }
@@ -183,18 +189,13 @@ public final class BatchResource {
         return ChunkDocuments.failed(id, INTERNAL.because("An error has occurred."));
     }
 
-    private void retrieve(List<Object> wanted, OutputStream out) throws IOException {
-        answerEach(wanted, chunks::retrieve, BatchResource::retrieved, out);
-    }
-
     private static Document retrieved(ChunkId id, GetResult result) {
         return result.failure(id).map(failure -> ChunkDocuments.failed(id, failure))
                 .orElseGet(() -> ChunkDocuments.retrieved(id, result.stored().chunk().data()));
     }
 
-    private void renew(List<Object> wanted, Owner owner, OutputStream out) throws IOException {
-        answerEach(wanted, ids -> leases.renew(ids, owner), (id, result) ->
-                result == null ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : result, out);
+    private static Document renewed(ChunkId id, Document result) {
+        return result == null ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : result;
     }
 
     /** Makes one call for all valid ids, and writes one document for each of {@code wanted}. */

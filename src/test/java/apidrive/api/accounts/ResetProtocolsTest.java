@@ -33,6 +33,7 @@ import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.JoinToken;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.key.JoinRequest;
@@ -130,6 +131,34 @@ class ResetProtocolsTest {
             socket.getOutputStream().write(body);
 
             assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).contains("HTTP/1.1 401");
+        }
+    }
+
+    @Test
+    void a_running_retrieval_of_a_batch_ends() throws IOException {
+        String token = credential(invite(admin, "dee"), "token");
+        byte[] data = new byte[1 << 16];
+        stranger.bearer(token).call("POST", "/api/drive/batch/store", Format.BSON.write(new Document()
+                .with("Data", data)), "Content-Type", Format.BSON_TYPE).is(200);
+        byte[] item = Format.BSON.write(new Document().with("Id", Chunk.of(data).id().toString()));
+        int count = LARGE / data.length;
+        try (Socket socket = new Socket()) {
+            socket.setReceiveBufferSize(1 << 17);
+            socket.connect(new InetSocketAddress(node.uri("").getHost(), node.uri("").getPort()));
+            socket.getOutputStream().write(("POST /api/drive/batch/retrieve HTTP/1.1\r\nHost: localhost\r\n"
+                    + "Authorization: Bearer " + token + "\r\nContent-Type: application/bson\r\nContent-Length: "
+                    + count * item.length + "\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
+            for (int i = 0; i < count; i++) {
+                socket.getOutputStream().write(item);
+            }
+            assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).endsWith(" 200");
+
+            reset("dee");
+            stranger.bearer(token).get(FILES + "dee/").is(401);  // otherwise the node notices it within five seconds
+
+            String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            assertThat(answer.length()).isLessThan(LARGE);
+            assertThat(answer).contains("your access has ended");
         }
     }
 
