@@ -21,6 +21,9 @@ CREATE TABLE directory.space (
     copies         integer          CHECK (copies BETWEEN 1 AND 8),
     compresses     boolean          NOT NULL DEFAULT false,
     earlier_copies integer[]        NOT NULL DEFAULT '{}',
+    most_days      integer          NOT NULL DEFAULT 30,
+    most_copies    integer          NOT NULL DEFAULT 3,
+    had_s3_history boolean          NOT NULL DEFAULT false,
     row_limit      bigint           NOT NULL GENERATED ALWAYS AS (
         CASE WHEN quota IS NOT NULL THEN GREATEST(16000000, LEAST(quota, 10000000000), quota / 50)
              WHEN account IS NOT NULL THEN 10000000000 ELSE 1000000000 END) STORED,
@@ -38,6 +41,9 @@ COMMENT ON COLUMN directory.space.parts IS 'Bytes of unfinished multipart upload
 COMMENT ON COLUMN directory.space.history_days IS 'How long replaced versions and the trash are kept';
 COMMENT ON COLUMN directory.space.s3_history IS
     'Whether S3 overwrites and deletions leave history also in buckets that were created through S3';
+COMMENT ON COLUMN directory.space.most_days IS 'Highest earlier history_days; a reset returns to it';
+COMMENT ON COLUMN directory.space.most_copies IS 'Highest earlier copies, and at least 3; a reset returns to it';
+COMMENT ON COLUMN directory.space.had_s3_history IS 'Whether s3_history was on earlier; a reset turns it on again';
 COMMENT ON COLUMN directory.space.peak IS
     'For the budget of the history: the largest recent size in bytes, or the stored bytes when the quota was set';
 COMMENT ON COLUMN directory.space.peak_until IS 'When peak no longer applies';

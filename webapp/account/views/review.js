@@ -34,8 +34,9 @@ const KINDS = {
     `${DataPieces > 1 ? `${DataPieces} + ${ParityPieces} pieces` : copies(ParityPieces + 1)} ${PLACES[Location]}`,
     'The files stay on the servers.'],
   settings: ({ Space, Details }) => ['restore', `Settings of ${Space}`,
-    [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies)]
-      .filter(Boolean).join(' · '), 'The usual numbers of versions and copies stay.'],
+    [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies),
+      Details.KeepsS3History === false && 'no versions of what S3 programs replace'].filter(Boolean).join(' · '),
+    'The earlier numbers of versions and copies stay.'],
   application: ({ Name, Details }) => ['globe', `App “${Name}”`, Details.RedirectUris.join(' · '),
     `The app loses the access that people have given it. ${GONE}`],
   email: ({ Name, Details }) => ['pen', `E-mail address ${Details.Email}`, `Can reset the password of ${Name}`,

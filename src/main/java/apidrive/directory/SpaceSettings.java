@@ -2,8 +2,6 @@ package apidrive.directory;
 
 import java.util.Optional;
 
-import apidrive.directory.store.StoragePolicy;
-
 /**
  * How a private space stores new files.
  *
@@ -13,16 +11,8 @@ import apidrive.directory.store.StoragePolicy;
  */
 public record SpaceSettings(int historyDays, Optional<Integer> copies, boolean isCompressed, boolean keepsS3History) {
     public static final int MAX_HISTORY_DAYS = 365;
-    /** The default of the column {@code history_days}. */
-    public static final int DEFAULT_HISTORY_DAYS = 30;
 
     public SpaceSettings withCopies(Optional<Integer> newCopies) {
         return new SpaceSettings(historyDays, newCopies, isCompressed, keepsS3History);
-    }
-
-    /** Whether a space keeps less history or fewer copies with these settings than by default. */
-    boolean isBelowDefaults() {
-        return historyDays < DEFAULT_HISTORY_DAYS
-                || copies.filter(count -> count < StoragePolicy.DEFAULT.layout().pieces()).isPresent();
     }
 }

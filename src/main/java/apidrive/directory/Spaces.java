@@ -28,6 +28,7 @@ import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.MultipartRows;
+import apidrive.directory.store.StoragePolicy;
 import apidrive.directory.store.Stores;
 import com.google.common.math.LongMath;
 
@@ -82,6 +83,8 @@ public final class Spaces {
     /** Remembers the old number of copies while any content or part of the space has chunks. */
     private static final String CONFIGURE = """
             UPDATE directory.space SET history_days = ?, s3_history = ?, copies = ?, compresses = ?,
+                   most_days = GREATEST(most_days, history_days), most_copies = GREATEST(most_copies, copies),
+                   had_s3_history = had_s3_history OR s3_history,
                    earlier_copies = CASE WHEN EXISTS (
                        SELECT FROM (SELECT space, content AS pin FROM directory.content
                                      UNION ALL SELECT space, pin FROM directory.part) AS object
@@ -92,6 +95,10 @@ public final class Spaces {
                    THEN array_remove(earlier_copies, copies) || copies ELSE '{}' END
              WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))
             RETURNING space""";
+    /** Whether a space keeps less history or fewer copies than it once did, or than by default. */
+    private static final String IS_LOWERED = """
+            SELECT history_days < most_days OR s3_history < had_s3_history OR COALESCE(copies, ?) < most_copies
+              FROM directory.space WHERE space = ?""";
     private static final String OF_ACCOUNT = """
             SELECT name FROM directory.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))
@@ -197,8 +204,9 @@ public final class Spaces {
             if (old.equals(Optional.of(settings))) {
                 return;
             }
-            Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), settings.isBelowDefaults(),
-                    caller.actor());
+            boolean isLowered = Sql.first(connection, IS_LOWERED, row -> row.getBoolean(1),
+                    StoragePolicy.DEFAULT.layout().pieces(), space).orElseThrow();
+            Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), isLowered, caller.actor());
             Audit.recordSuccess(connection, caller.actor(), "configure-space", name
                     + " history_days=" + settings.historyDays() + " s3_history=" + settings.keepsS3History()
                     + " compressed=" + settings.isCompressed()

@@ -17,15 +17,13 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.SpaceSettings;
 import apidrive.directory.account.Credential;
 import apidrive.directory.store.StoragePolicy;
 
 /** One statement for each kind of thing. Its only parameter is the numbers of the origins to act on. */
 record Effects(Map<OriginKind, String> statements) {
-    /** The values that a suspended policy or setting falls back to. */
+    /** The copies that a suspended policy falls back to, and that a space without a setting counts as. */
     private static final int COPIES = StoragePolicy.DEFAULT.layout().pieces();
-    private static final int HISTORY_DAYS = SpaceSettings.DEFAULT_HISTORY_DAYS;
 
     static final Effects SUSPEND = new Effects(Map.of(
             SHARE, """
@@ -65,13 +63,14 @@ record Effects(Map<OriginKind, String> statements) {
              WHERE space IN (SELECT * FROM suspended)""".formatted(COPIES - 1, StoragePolicy.DEFAULT_MIN_BYTES),
             SETTINGS, """
             WITH suspended AS (
-                UPDATE directory.origin SET saved = jsonb_build_object('HistoryDays', history_days, 'Copies', copies)
+                UPDATE directory.origin SET saved = jsonb_build_object('HistoryDays', history_days, 'Copies', copies,
+                           'KeepsS3History', CASE WHEN s3_history OR had_s3_history THEN s3_history END)
                   FROM directory.space WHERE space.space = origin.space AND number = ANY (?) RETURNING origin.space)
             UPDATE directory.space
-               SET history_days = GREATEST(history_days, %1$d),
-                   copies = CASE WHEN copies < %2$d THEN %2$d ELSE copies END,
+               SET history_days = GREATEST(history_days, most_days), s3_history = s3_history OR had_s3_history,
+                   copies = CASE WHEN COALESCE(copies, %d) < most_copies THEN most_copies ELSE copies END,
                    earlier_copies = array_remove(earlier_copies, copies) || copies
-             WHERE space IN (SELECT * FROM suspended)""".formatted(HISTORY_DAYS, COPIES),
+             WHERE space IN (SELECT * FROM suspended)""".formatted(COPIES),
             APPLICATION, setSuspended("application", true),
             EMAIL, """
             WITH suspended AS (
@@ -114,6 +113,7 @@ record Effects(Map<OriginKind, String> statements) {
             SETTINGS, """
             UPDATE directory.space
                SET history_days = (saved ->> 'HistoryDays')::integer, copies = (saved ->> 'Copies')::integer,
+                   s3_history = saved @> '{"KeepsS3History": true}',
                    earlier_copies = array_remove(earlier_copies, copies) || copies
               FROM directory.origin WHERE space.space = origin.space AND number = ANY (?)""",
             APPLICATION, setSuspended("application", false),

@@ -7,7 +7,7 @@ public enum OriginKind {
     SHARE(true),
     STORE(true),
     STORAGE_POLICY(true),
-    /** Settings of a space that keep fewer versions or copies than the defaults. */
+    /** Settings of a space that keep fewer versions or copies than it once did, or than the defaults. */
     SETTINGS(true),
     /** An OAuth application, to which other people may have granted access. */
     APPLICATION(true),

@@ -11,6 +11,7 @@ import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an intruder has set up must not work after a reset, until the owner keeps it. */
@@ -298,6 +300,25 @@ class ResetTest {
         assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"HistoryDays\":1,", "\"Copies\":1");
         assertThat(expect(fay, 200, "GET /api/auth/me")).containsEntry("email", "thief@example.org");
         expect(fay, 200, "GET /oauth2/applications/" + app + "/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HistoryDays, 365, 30", "KeepsS3History, true, false", "Copies, 5, 3"})
+    void a_lowered_setting_returns_to_its_highest_value(String setting, String high, String low) {
+        String name = "low-" + low;
+        String url = "/api/drive/account/spaces/" + name;
+        String member = "\"" + setting + "\":";
+        TestClient thief = invite(admin, name);
+        thief.call("PUT", url, ("{" + member + high + "}").getBytes(UTF_8), "Content-Type", "application/json").ok();
+        thief.call("PUT", url, ("{" + member + low + "}").getBytes(UTF_8), "Content-Type", "application/json").ok();
+        thief.ok("PUT", url, "IsCompressed", true);  // a later change does not hide it
+
+        TestClient owner = reset(name);
+
+        assertThat(owner.read(url)).contains(member + high);
+        assertThat(kinds(owner)).containsExactly("settings");
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(owner.read(url)).contains(member + low).doesNotContain(member + high);
     }
 
     @Test
