@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import apidrive.api.admin.drive.FileAdminResource;
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.dav.DavQueries;
+import apidrive.api.files.ChangesHandler;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesHandler;
 import apidrive.api.files.LinkHandler;
@@ -34,6 +35,7 @@ import apidrive.directory.legacy.Annotations;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.HifadhiInstances;
 import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.log.ChangeFeed;
 import apidrive.directory.log.FoldJob;
 import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
@@ -100,6 +102,7 @@ final class DriveModule implements AutoCloseable {
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing, responder), new Thumbnails());
         this.handlers = List.of(new FilesHandler(files),
+                new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), isReady);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 import apidrive.common.sql.PageLimit;
+import apidrive.directory.log.FolderTotal;
 
 /**
  * A file or folder in a listing.
@@ -12,8 +13,19 @@ import apidrive.common.sql.PageLimit;
  * @param name    path relative to the folder that is listed, without a slash at the end; in S3, the key
  * @param version the current version of a file, without {@linkplain FileRows#LISTED_COLUMNS metadata}; empty for a
  *                folder
+ * @param total   what a folder contains; empty for a file, and in lists that do not read it
  */
-public record Entry(long id, String name, Instant storedAt, Optional<FileVersion> version) {
+public record Entry(long id, String name, Instant storedAt, Optional<FileVersion> version,
+        Optional<FolderTotal> total) {
+    public Entry(long id, String name, Instant storedAt, Optional<FileVersion> version) {
+        this(id, name, storedAt, version, Optional.empty());
+    }
+
+    /** See {@link FolderTotal#withNewTagUnless}. */
+    public Entry withNewTagUnless(boolean isCurrent) {
+        return new Entry(id, name, storedAt, version, total.map(old -> old.withNewTagUnless(isCurrent)));
+    }
+
     public boolean isFolder() {
         return version.isEmpty();
     }

@@ -10,19 +10,21 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.directory.log.FolderTotal;
 
 /** Reads one page of a listing, descending into subfolders if the listing is recursive. */
 final class FolderWalk {
     /** LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even with stale statistics. */
     private static final String CHILDREN = """
-            SELECT page.entry, page.key, page.stored_at, current.*
+            SELECT page.entry, page.key, page.stored_at, current.*, total.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key >= ? AND key < ? ORDER BY key LIMIT ?) AS page
               LEFT JOIN LATERAL (
                    SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
                     LIMIT 1) AS current ON true
-             ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS);
+              %s
+             ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS, FolderTotal.JOIN);
 
     /** A recursive listing keeps the entries that it has read ahead in memory for each level. */
     private static final int READ_AHEAD_BYTES = 64 << 10;
@@ -85,7 +87,8 @@ final class FolderWalk {
             boolean isFolder = key.endsWith("/");
             String name = isFolder ? key.substring(0, key.length() - 1) : key;
             return new Child(key, new Entry(row.getLong(1), above + name, Instants.instant(row, 3),
-                    isFolder ? Optional.empty() : Optional.of(FileRows.version(row, name))));
+                    isFolder ? Optional.empty() : Optional.of(FileRows.version(row, name)),
+                    isFolder ? Optional.of(FolderTotal.of(row)) : Optional.empty()));
         }, space, folder, after, prefix, prefix + FileName.AFTER_ALL, children.wanted());
     }
 }

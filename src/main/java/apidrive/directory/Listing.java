@@ -9,10 +9,14 @@ import java.util.stream.Stream;
 
 import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.log.Fold;
+import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -25,12 +29,20 @@ public final class Listing {
              WHERE space = ? AND entry = ? AND version < ? AND %s
              ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
 
+    private static final String FOLDER = """
+            SELECT stored_at, total.* FROM directory.entry AS page %s
+             WHERE page.space = ? AND page.entry = ?""".formatted(FolderTotal.JOIN);
+
     /** {@code reset_at} is the start of a transaction, which may have committed minutes later. */
     private static final String ANY_RESET = """
             SELECT FROM directory.account WHERE reset_at > now() - ?::interval - interval '10 minutes' LIMIT 1""";
 
     /** A version without metadata, and the name of the account that wrote it. Anonymous callers get no name. */
     public record Authored(FileVersion version, Optional<String> author) {
+    }
+
+    /** A folder and the caller's rights to it. {@code isCurrent} is the result of {@link Fold#catchUp}. */
+    public record Folder(Entry entry, Rights rights, boolean isCurrent) {
     }
 
     /**
@@ -60,6 +72,20 @@ public final class Listing {
     public FileVersion describe(FilePath file, Caller caller) {
         return database.inSnapshot(connection ->
                 FileLookup.current(connection, PathLookup.require(connection, file, caller)));
+    }
+
+    /** Brings the totals of the space up to date, and returns a folder that the caller may see. */
+    public Folder folder(FilePath path, Caller caller) {
+        boolean isCurrent = Fold.catchUp(database, path.space());
+        return database.inSnapshot(connection -> {
+            Found found = PathLookup.require(connection, path, caller);
+            boolean seesAll = found.inherited().has(Right.SEE);
+            Entry entry = Sql.first(connection, FOLDER, row -> new Entry(found.last(), path.name(),
+                    Instants.instant(row, 1), Optional.empty(),
+                    seesAll ? Optional.of(FolderTotal.of(row)) : Optional.empty()), found.space(), found.last())
+                    .orElseThrow();
+            return new Folder(entry.withNewTagUnless(isCurrent), found.rights(), isCurrent);
+        });
     }
 
     /** Checks that a file or folder exists, and that the caller has these rights to it. */

@@ -14,7 +14,7 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Evaluates conditional requests against a strong ETag and an optional date, in the order of RFC 9110 §13.2.2. */
 public final class Conditions {
-    /** Stands for the entity tag that folders lack, so that {@code If-None-Match: *} fails if the folder exists. */
+    /** Stands for the unknown tag of a folder, so that {@code If-None-Match: *} fails if the folder exists. */
     public static final String FOLDER_TAG = "\"folder\"";
     private static final Pattern TAG = Pattern.compile("(W/)?(\"[^\"]*\")");
 

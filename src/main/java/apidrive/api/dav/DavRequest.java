@@ -111,7 +111,7 @@ final class DavRequest {
     void requireIfHeader() {
         for (FilePath named : ifHeader.paths()) {
             Optional<Resource> resource = tree.findVisible(named);
-            states.put(named, new IfHeader.State(resource.flatMap(Resource::version).map(EntityTags::of),
+            states.put(named, new IfHeader.State(resource.map(tree::withTotal).flatMap(EntityTags::find),
                     tree.lockTokens(resource.map(Resource::path).orElse(named))));
         }
         ifHeader.require(states);
@@ -129,7 +129,10 @@ final class DavRequest {
     /** Returns all conditions on the request's file or folder, whose exact path is {@code target}. */
     Precondition condition(FilePath target) {
         if (target.isFolder()) {
-            return current -> Conditions.require(http, Optional.of(Conditions.FOLDER_TAG), Optional.empty());
+            // Read before the transaction, so a change below the folder can still come between the two.
+            String tag = header("If-Match").or(() -> header("If-None-Match")).flatMap(any -> tree.findVisible(target))
+                    .map(tree::withTotal).flatMap(EntityTags::find).orElse(Conditions.FOLDER_TAG);
+            return current -> Conditions.require(http, Optional.of(tag), Optional.empty());
         }
         return current -> {
             Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::storedAt));

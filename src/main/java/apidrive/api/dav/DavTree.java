@@ -46,6 +46,12 @@ record DavTree(DavQueries queries, Caller caller) {
                 ? Optional.of(virtual(folder)) : Optional.empty());
     }
 
+    /** Returns a visible folder with its current total. Returns a file or a virtual folder as it is. */
+    Resource withTotal(Resource resource) {
+        return resource.path().isFolder() ? queries.resources().findWithTotal(resource.path(), caller).orElse(resource)
+                : resource;
+    }
+
     /** Checks that the parent folder exists. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. */
     void requireParent(FilePath path) {
         if (path.isTop()) {
@@ -66,7 +72,7 @@ record DavTree(DavQueries queries, Caller caller) {
         Iterable<FilePath> children = virtualChildren(folder.path())
                 .filter(path -> seen.add(Digest.of((path.space() + path).getBytes(StandardCharsets.UTF_8))))::iterator;
         for (FilePath child : children) {
-            Optional<Resource> visible = queries.resources().find(child, caller);
+            Optional<Resource> visible = queries.resources().findWithTotal(child, caller);
             if (visible.isPresent() || child.isFolder()) {
                 visitor.visit(visible.orElse(virtual(child)));
             }
@@ -108,6 +114,6 @@ record DavTree(DavQueries queries, Caller caller) {
     }
 
     private static Resource virtual(FilePath folder) {
-        return new Resource(folder, NO_DATE, Optional.empty(), Map.of(), List.of());
+        return new Resource(folder, NO_DATE, Optional.empty(), Map.of(), List.of(), Optional.empty());
     }
 }

@@ -1,13 +1,22 @@
 package apidrive.api.dav;
 
-import apidrive.directory.FileVersion;
+import java.util.Optional;
 
-/** The entity tags of WebDAV: the first digits of a file's SHA-256. */
+import apidrive.directory.FileVersion;
+import apidrive.directory.dav.Resource;
+import apidrive.directory.log.FolderTotal;
+
+/** The entity tags of WebDAV: the first digits of a file's SHA-256, or the tag of a folder. */
 final class EntityTags {
     /** The test suite litmus limits its If header to 200 bytes, which is too short for all 64 digits. */
     private static final int DIGITS = 48;
 
     private EntityTags() {
+    }
+
+    /** Returns the tag of a file, or of a folder that was read with its total. */
+    static Optional<String> find(Resource resource) {
+        return resource.version().map(EntityTags::of).or(() -> resource.total().map(FolderTotal::entityTag));
     }
 
     /** Returns the strong tag, in its quotes. */

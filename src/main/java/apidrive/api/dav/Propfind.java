@@ -66,7 +66,7 @@ final class Propfind {
     }
 
     Answer answer() {
-        Resource resource = request.resource();
+        Resource resource = request.tree().withTotal(request.resource());
         if (request.depth() == DavConstants.DEPTH_0 || !resource.path().isFolder()) {
             return xml.answer(207, xml.element("multistatus", response(resource)));
         }
@@ -110,10 +110,10 @@ final class Propfind {
                 xml.text("getlastmodified", HttpDate.of(resource.modifiedAt())),
                 xml.of(supportedLock),
                 LockMethods.discovery(resource.locks(), xml, request.urls())));
+        EntityTags.find(resource).ifPresent(tag -> live.add(xml.text("getetag", tag)));
         resource.version().ifPresent(version -> {
             live.add(xml.text("getcontentlength", version.object().size()));
             live.add(xml.text("getcontenttype", version.object().label().mediaType()));
-            live.add(xml.text("getetag", EntityTags.of(version)));
             named.forEach(property -> extension(property, version).ifPresent(live::add));
         });
         // The quota is not a part of allprop (RFC 4331 §2). Without a limit, any number would be wrong.

@@ -27,9 +27,16 @@ public final class FileDocuments {
 
     /** A file or folder in a listing. */
     public static Document entry(Entry entry) {
-        return entry.version().map(version -> file(entry.name(), version))
-                .orElseGet(() -> new Document().with("Name", entry.name())
-                .with("Kind", "folder").with("ModifiedAt", entry.modifiedAt())).with("Id", Long.toString(entry.id()));
+        return entry.version().map(version -> file(entry.name(), version)).orElseGet(() -> folder(entry))
+                .with("Id", Long.toString(entry.id()));
+    }
+
+    private static Document folder(Entry entry) {
+        Document folder = new Document().with("Name", entry.name()).with("Kind", "folder")
+                .with("ModifiedAt", entry.modifiedAt());
+        entry.total().ifPresent(total ->
+                folder.with("Size", total.bytes()).with("Files", total.files()).with("Tag", total.entityTag()));
+        return folder;
     }
 
     static Document file(String name, FileVersion version) {

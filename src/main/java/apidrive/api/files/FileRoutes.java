@@ -16,6 +16,7 @@ import apidrive.directory.Entry;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Rights;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
@@ -62,12 +63,14 @@ public abstract class FileRoutes implements Handler {
 
     /** Answers with a page of a folder. */
     final Answer list(FileRequest request, Drive drive) {
-        // First, so that the thread holds no page while it waits for a connection.
-        Rights rights = parts.listing().rights(request.path(), drive.caller());
+        // First, so that the thread holds no page while it waits for a connection, and no tag is newer than the page.
+        Listing.Folder folder = parts.listing().folder(request.path(), drive.caller());
         Page<Entry> page = drive.list(request.path(), new Listing.Query(request.text("prefix"), request.text("after"),
                 request.limit(), request.isSet("recursive")));
-        return request.answer(FileDocuments.page(page, FileDocuments::entry, Entry::path)
-                .with("Rights", rights.texts()));
+        return request.answer(FileDocuments
+                .page(page, entry -> FileDocuments.entry(entry.withNewTagUnless(folder.isCurrent())), Entry::path)
+                .with("Rights", folder.rights().texts())
+                .with("Tag", folder.entry().total().map(FolderTotal::entityTag).orElse(null)));
     }
 
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */

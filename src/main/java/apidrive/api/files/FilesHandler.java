@@ -73,6 +73,10 @@ public final class FilesHandler extends FileRoutes {
             return request.answer(FileDocuments.page(drive.trash(path.space(), request.number("after"),
                     request.limit()), FileDocuments::item, Trash.Item::number));
         }
+        if (path.isFolder() && request.isSet("info")) {
+            Listing.Folder folder = parts.listing().folder(path, drive.caller());
+            return request.answer(FileDocuments.entry(folder.entry()).with("Rights", folder.rights().texts()));
+        }
         if (path.isFolder()) {
             return request.has("zip") ? parts.zips().download(request, drive, () -> { }) : list(request, drive);
         }

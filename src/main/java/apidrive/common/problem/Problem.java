@@ -55,6 +55,10 @@ public enum Problem {
     OFFSET_MISMATCH(409, "Wrong upload offset"),
     /** The object was deleted, possibly while one of its chunks was being stored. */
     OBJECT_DELETED(410, "The object was deleted"),
+    /** The client of the change feed must list the files again, as after the next two problems. */
+    CURSOR_TOO_OLD(410, "The cursor is too old"),
+    CURSOR_BEFORE_RESTORE(410, "The cursor is from before a restore"),
+    CURSOR_OF_OTHER_FILES(410, "The cursor is for other files"),
     PRECONDITION_FAILED(412, "Precondition failed"),
     TOO_LARGE(413, "Too large"),
     UNSUPPORTED_MEDIA_TYPE(415, "Unsupported media type"),

@@ -9,6 +9,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Lock;
+import apidrive.directory.log.FolderTotal;
 
 /**
  * A file or folder as WebDAV shows it.
@@ -16,9 +17,10 @@ import apidrive.directory.Lock;
  * @param version    the current version of a file; empty for a folder
  * @param properties its {@link DeadProperties}
  * @param locks      the locks that cover it
+ * @param total      what a folder contains, if it was asked for and the caller may see all of it
  */
 public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> version,
-        Map<String, String> properties, List<Lock> locks) {
+        Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total) {
     public Instant modifiedAt() {
         return version.map(FileVersion::modifiedAt).orElse(createdAt);
     }

@@ -3,20 +3,32 @@ package apidrive.directory.log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Action;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** One batch of the waiting rows of a space. The calling method owns the transaction, which must prefer indexes. */
-final class Fold {
+/** Folds the waiting rows of a space in batches. */
+public final class Fold {
+    private static final Logger LOG = LoggerFactory.getLogger(Fold.class);
     private static final int BATCH = 5_000;  // rows of each kind: a fraction of a second
+    private static final int BATCHES_OF_READER = 4;  // about a second; the job does the rest
     private static final int LOCK_CLASS = 0x666f6c64;  // "fold"; the locks of spaces have one key, and never collide
 
     /** The condition that the space {@code %1$s} has rows that wait. */
     static final String IS_WAITING = """
             (EXISTS (SELECT FROM directory.changed_entry WHERE changed_entry.space = %1$s)
              OR EXISTS (SELECT FROM directory.change WHERE change.space = %1$s AND position = 0))""";
+    private static final String IF_WAITING = "SELECT space FROM directory.space AS named WHERE name = ? AND "
+            + IS_WAITING.formatted("named.space");
+    private static final String LIMIT_WAIT = "SET LOCAL lock_timeout = '2s'";
     private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
     private static final String WAITING = """
             SELECT number, entry, is_folder, action FROM directory.change
@@ -51,8 +63,27 @@ final class Fold {
     }
 
     /**
+     * Folds what has been committed in a space before this call. Returns false if that is too much for one request, or
+     * if the directory cannot write now: files must stay readable then. Checks no rights.
+     */
+    public static boolean catchUp(Database database, String space) {
+        Optional<Integer> waiting =
+                database.inSnapshot(connection -> Sql.first(connection, IF_WAITING, row -> row.getInt(1), space));
+        try {
+            return waiting.isEmpty() || IntStream.range(0, BATCHES_OF_READER).anyMatch(batch ->
+                    database.inTransactionByIndex(connection -> {
+                        Sql.run(connection, LIMIT_WAIT);
+                        return run(connection, waiting.get());
+                    }));
+        } catch (SqlFailure | ProblemException e) {
+            LOG.debug("a reader could not fold the log space={}", waiting.get(), e);
+            return false;
+        }
+    }
+
+    /**
      * Waits for another fold of the space, and folds one batch. Returns whether that has covered all changes that were
-     * committed before the call.
+     * committed before the call. The calling method owns the transaction, which must prefer indexes.
      */
     static boolean run(Connection connection, int space) throws SQLException {
         Sql.rows(connection, LOCK, row -> row, space);

@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Page;
@@ -32,6 +34,8 @@ public final class VisibleLog {
             SELECT jsonb_object_agg(entry, created_at ORDER BY created_at DESC)
               FROM directory.share JOIN directory.right USING (space, entry, subject)
              WHERE subject = ANY (?) AND space = ? AND may_see AND (ends_at IS NULL OR ends_at > now())""";
+    private static final String EACH_START =
+            "SELECT key::bigint, extract(epoch FROM value::timestamptz) FROM jsonb_each_text(?::jsonb)";
     /** Whether the caller may see the path {@code %1$s}, along which the entries {@code %2$s} were. */
     private static final String SEES = """
             (limit_entry IS NULL OR limit_entry = ANY (%2$s) AND starts_with(%1$s, limit_path))
@@ -52,13 +56,13 @@ public final class VisibleLog {
             """.formatted(SEES.formatted("path", "folders || entry"),
             SEES.formatted("old_path", "old_folders || CASE WHEN is_folder AND action = 'move' THEN entry END"));
 
-    private final int space;
+    private final Found top;
     private final Caller caller;
     private final Optional<String> starts;  // empty: the caller's right is not a share
     private final boolean seesActors;
 
     private VisibleLog(Found top, Caller caller, Optional<String> starts) {
-        this.space = top.space();
+        this.top = top;
         this.caller = caller;
         this.starts = starts;
         this.seesActors = caller.isAdministrator() || caller.account().isPresent() && !top.path().isPublic();
@@ -81,7 +85,24 @@ public final class VisibleLog {
 
     /** The number of the space. */
     public int space() {
-        return space;
+        return top.space();
+    }
+
+    /**
+     * Returns a text that differs when the caller sees other files or paths than before, for a reason that its part of
+     * the log may not show: a share has begun or ended, or a folder above it was moved or deleted.
+     */
+    String scope(Connection connection) throws SQLException {
+        StringBuilder scope = new StringBuilder(
+                space() + " " + caller.limit().folder().map(CredentialLimit.Folder::entry).orElse(0L));
+        if (starts.isPresent()) {
+            Map<Long, String> since = new TreeMap<>();
+            Sql.each(connection, EACH_START, row -> since.put(row.getLong(1), row.getString(2)), starts.get());
+            Map<Long, EntryPath> shared = EntryPath.find(connection, top, since.keySet());
+            since.keySet().retainAll(shared.keySet());
+            since.forEach((entry, start) -> scope.append("\0" + entry + " " + start + " " + shared.get(entry).path()));
+        }
+        return scope.toString();
     }
 
     /**
@@ -95,7 +116,7 @@ public final class VisibleLog {
         Optional<CredentialLimit.Folder> folder = caller.limit().folder().filter(own -> !own.path().isTop());
         Object[] viewer = {starts.orElse(null), folder.map(CredentialLimit.Folder::entry).orElse(null),
             folder.map(own -> own.path().toString()).orElse(null), starts.isEmpty() && !caller.limit().isLimited(),
-            seesActors, space};
+            seesActors, space()};
         return new PageBuilder<>(limit, LoggedChange::pageBytes).read(connection, SELECT + rest, LoggedChange::of,
                 Stream.concat(Arrays.stream(viewer), Arrays.stream(values)).toArray());
     }

@@ -27,6 +27,7 @@ public final class RouteTable {
         /api/drive/retrieve                         handler   public   chunk    read     any-case post-reads
         /api/peer/*                                 handler   own      peer     none
         /api/drive/files/*                          handler   own      client   read     directory limits
+        /api/drive/changes/*                        handler   own      client   read     no-store directory limits
         /s/*                                        handler   own      client   read     directory
         /api/drive/batch/{retrieve,renew}           jax-rs    public   client   read     any-case post-reads
         /api/drive/batch/store                      jax-rs    public   client   read     any-case

@@ -57,6 +57,19 @@ class FileDatesTest {
     }
 
     @Test
+    void the_etag_of_a_collection_changes_with_the_date_of_a_file_below_it() {
+        files.write("tagged/deep/file", "x");
+        String before = DavRequests.property(dav, "tagged/", "getetag").get(0);
+        files.post("tagged/deep/file?touch", "", DATE, OLD).is(204);
+        List<String> after = DavRequests.texts(propfind(dav, "tagged", "1", "<getetag/>"), "getetag");
+
+        assertThat(after).doesNotContain(before)
+                .containsExactly(files.get("tagged/?info").one("Tag"), files.get("tagged/deep/?info").one("Tag"));
+        dav.delete("tagged/", "If-Match", before).is(412);
+        dav.delete("tagged/", "If-Match", after.get(0)).is(204);
+    }
+
+    @Test
     void refuses_an_invalid_date_or_bit_and_stores_nothing() {
         files.put("invalid", "x", DATE, "yesterday").is(400);
         files.put("invalid", "x", DATE, "+10000-01-01T00:00:00Z").is(400);

@@ -32,7 +32,11 @@ class FileAnswersTest {
     void real_answers_are_as_described() {
         String root = storeObject(web, DATA);
         String tag = call("PUT", "a/b", DATA).header("ETag");
+        String changes = "/api/drive/changes/public?cursor=";
+        String cursor = web.get("/api/drive/changes/public").one("Cursor");
         List<Reply> answers = List.of(call("PUT", "a/new", DATA), call("PUT", "a/new", DATA),
+                web.get(changes + cursor), web.get(changes + "x"), web.get(changes + "1" + cursor),
+                call("GET", "a/?info", null),
                 web.put(path("a/new"), DATA), call("PUT", "a/c/", null),
                 call("PUT", "a/c/", null), call("PUT", "a/linked?root=" + root, null), call("PUT", "a/../b", DATA),
                 call("PUT", "a/b", DATA, "If-None-Match", "*"), call("PUT", "a/z", DATA, "Content-Encoding", "gzip"),

@@ -5,10 +5,14 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,6 +61,49 @@ class SharedHistoryTest {
                 .allMatch(more -> bob.status("GET", "routes/offer?version=1" + more) == 404);
         assertThat(List.of("routes/copy", "routes/offer&overwrite", "copy&space=bob", "copy&space=public"))
                 .allMatch(target -> bob.status("POST", "routes/offer?version=1&copy=" + target) == 404);
+    }
+
+    @Test
+    void a_waiting_recipient_gets_the_next_change_in_its_share() {
+        write("fed/early", "x");
+        shareWithBob("fed/");
+        String wait = "/api/drive/changes/ada?wait=30&cursor=" + bob.get("/api/drive/changes/ada").one("Cursor");
+        CompletableFuture<Reply> waiting = CompletableFuture.supplyAsync(() -> bob.get(wait));
+
+        write("unfed", "x");
+        write("fed/late", "x");
+
+        assertThat(waiting.join().text()).contains("fed/late").doesNotContain("unfed", "early");
+    }
+
+    @Test
+    void a_waiting_request_gets_nothing_after_its_session_has_ended() {
+        TestClient cleo = invite(admin, "cleo");
+        String wait = "/api/drive/changes/cleo?wait=30&cursor=" + cleo.get("/api/drive/changes/cleo").one("Cursor");
+        CompletableFuture<Reply> waiting = CompletableFuture.supplyAsync(() -> cleo.get(wait));
+        await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream).anyMatch(frame ->
+                frame.getClassName().equals(ChangesHandler.class.getName()) && frame.getMethodName().equals("pause")));
+
+        cleo.delete("/api/drive/session");
+        admin.write(FILES + "cleo/late", "x");
+
+        waiting.join().is(401);
+    }
+
+    @Test
+    void a_folder_has_totals_for_those_that_may_see_all_of_it() {
+        write("sums/a/b/one", "123");
+        write("sums/other/two", "12");
+        String tag = ada.get("sums/a/?info").one("Tag");
+        String otherTag = ada.get("sums/other/?info").one("Tag");
+        write("sums/a/b/one", "1234");
+        share(ada, "ada/sums/", "Kind", "account", "With", "bob", "Rights", List.of("add"));
+
+        assertThat(ada.get("sums/a/").one("Tag")).isNotEqualTo(tag);
+        assertThat(ada.get("sums/other/").one("Tag")).isEqualTo(otherTag);
+        assertThat(ada.read("sums/?info")).contains("\"Size\":6,\"Files\":2");
+        assertThat(ada.read("sums/")).contains("\"Size\":4,\"Files\":1", "\"Size\":2,\"Files\":1");
+        bob.get("sums/?info").is(404);
     }
 
     @Test

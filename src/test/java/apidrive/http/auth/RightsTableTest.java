@@ -93,6 +93,7 @@ class RightsTableTest {
             read    | GET object/{root}, HEAD object/{root}, GET object/{root}.apidrive
             read    | GET slots, GET network, GET load, GET servers, GET search
             read    | GET files/{space}/{path}, HEAD files/{space}/{path}
+            read    | GET changes/{space}
             read    | OPTIONS upload, OPTIONS upload/{id}, HEAD upload/{id}
             write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}, POST shares/qr
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
@@ -279,6 +280,7 @@ class RightsTableTest {
     @Test
     void only_the_routes_for_files_admit_a_limited_credential() {
         Pattern forFiles = Pattern.compile("/api/drive/(files/|search|upload|slots|load|network|servers|encryption$)"
+                + "|/api/drive/changes/"
                 + "|/dav/|/api/(chunk|filesystem)/|/api/v1/me/(dirs|files|tags|trash)/(?!.*/share/)");
         try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none",
                 "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {

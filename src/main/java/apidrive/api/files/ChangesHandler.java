@@ -1,0 +1,115 @@
+package apidrive.api.files;
+
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.Client;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.directory.log.ChangeFeed;
+import apidrive.directory.log.ChangeFeed.Batch;
+import apidrive.directory.log.ChangeFeed.Cursor;
+import apidrive.directory.log.LoggedChange;
+import apidrive.directory.right.Caller;
+import apidrive.http.Answer;
+import apidrive.http.FileUrl;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.route.Handler;
+import com.google.common.primitives.Ints;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Serves the changes of a space, and lets a client wait for the next one. A waiting request has a thread but no
+ * connection to the database. It asks the directory at short intervals, and so finds the changes of all nodes.
+ */
+public final class ChangesHandler implements Handler {
+    private static final String PATH = "/api/drive/changes";
+    private static final int MAX_WAIT_SECONDS = 30;  // proxies usually give up after a minute
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+    /** At most half of the threads that requests without a body have in addition to those for downloads. */
+    private static final int MAX_WAITING =
+            Ints.constrainToRange((int) (Runtime.getRuntime().maxMemory() >> 24), 16, 96);
+
+    private final ChangeFeed feed;
+    private final Authenticator authenticator;
+    private final Bulkhead waitLimit = new Bulkhead(MAX_WAITING, 0,
+            "too many requests wait for changes; ask again later, or without the parameter wait", RETRY);
+
+    public ChangesHandler(ChangeFeed feed, Authenticator authenticator) {
+        this.feed = feed;
+        this.authenticator = authenticator;
+    }
+
+    @Override
+    public Map<String, Set<String>> methods() {
+        return Map.of(PATH + "/{space}", Set.of("GET"));
+    }
+
+    @Override
+    public Answer answer(HttpServletRequest http) {
+        FileRequest request = new FileRequest(http, FileUrl.path(http, PATH));
+        Duration wait = Duration.ofSeconds(
+                request.has("wait") ? FileRequest.number("wait", request.text("wait"), MAX_WAIT_SECONDS) : 0);
+        Optional<Cursor> cursor =
+                request.has("cursor") ? Optional.of(Cursor.parse(request.text("cursor"))) : Optional.empty();
+        Batch first = read(request, cursor);
+        boolean waits = first.isIdle() && cursor.isPresent() && !wait.isZero();
+        Batch batch = waits ? waitLimit.run(() -> await(request, first, wait)) : first;
+        return request.answer(new Document()
+                .with("Changes", batch.changes().stream().map(ChangesHandler::describe).toList())
+                .with("Cursor", batch.cursor().toString()).with("HasMore", batch.hasMore()));
+    }
+
+    private Batch await(FileRequest request, Batch idle, Duration wait) {
+        Client.current().ifPresent(Client::endTurn);
+        long start = System.nanoTime();
+        Batch batch = idle;
+        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos()
+                && Client.current().filter(Client::isGone).isEmpty()) {
+            pause();
+            if (feed.isChanged(batch)) {
+                batch = read(request, Optional.of(batch.cursor()));
+            }
+        }
+        return batch;
+    }
+
+    /** Authenticates each time, because a session or credential can end during the wait. */
+    private Batch read(FileRequest request, Optional<Cursor> cursor) {
+        if (request.path().isPublic()) {
+            authenticator.requireSignInUnlessPublic(request.http());
+        }
+        Caller caller = authenticator.caller(request.http(), Optional.empty());
+        try {
+            return feed.read(request.path().space(), caller, cursor, request.limit());
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                authenticator.require(request.http());  // many clients send their password only after a 401
+            }
+            throw caller.limit().explain(e);
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(CHECK_INTERVAL.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw BUSY.because("the node is stopping", RETRY, e);
+        }
+    }
+
+    private static Document describe(LoggedChange change) {
+        return new Document().with("Action", change.action().text()).with("At", change.at())
+                .with("By", change.actor().orElse(null)).with("Kind", change.isFolder() ? "folder" : "file")
+                .with("Id", change.entry().map(Object::toString).orElse(null))
+                .with("Path", change.path().orElse(null)).with("OldPath", change.oldPath().orElse(null));
+    }
+}
