@@ -430,8 +430,8 @@ CREATE TABLE directory.change (
     PRIMARY KEY (space, position, number)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02);
 
--- Rows are added in the order of time, so this small index finds the old ones.
-CREATE INDEX change_by_time ON directory.change USING brin (at);
+-- Finds the old rows, and orders an administrator's search in all spaces.
+CREATE INDEX change_by_time ON directory.change (at, number);
 -- Finds the activity of a file.
 CREATE INDEX change_by_entry ON directory.change (entry, position) WHERE position > 0;
 -- Finds the spaces that have rows to fold.
@@ -454,7 +454,8 @@ COMMENT ON COLUMN directory.change.path IS 'Path of the file or folder. A deleti
 COMMENT ON COLUMN directory.change.folders IS 'Numbers of the folders above it, from the top folder down';
 COMMENT ON COLUMN directory.change.old_path IS 'Path of the source of a move or copy; otherwise null';
 COMMENT ON COLUMN directory.change.old_folders IS 'Numbers of the folders above the source';
-COMMENT ON COLUMN directory.change.detail IS 'The recipient and rights of a share, or the name of a tag; null: none';
+COMMENT ON COLUMN directory.change.detail IS
+    'The recipient and rights of a share, the name of a tag, or the version that was read; null: none';
 COMMENT ON COLUMN directory.change.files IS
     'Files whose place or content has changed: 1 for a file, or those in a folder; set when the row is folded';
 

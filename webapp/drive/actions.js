@@ -5,6 +5,7 @@ import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { toast } from '../shared/toast.js';
 import { foldersAbove, isSame, may, mayShare } from './account.js';
+import { openActivity } from './activity.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
 import { copy, deleteForever, move, rename, restore, share, trash } from './changes.js';
@@ -35,6 +36,8 @@ export function actionsFor(items, view) {
     allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },
     isOne && { label: first.Kind === 'file' ? 'Details and versions' : 'Details', icon: 'info', isMenuOnly: true,
       run: () => openDetails(first) },
+    isOne && may('see', first)
+      && { label: 'Activity', icon: 'clock', isMenuOnly: true, run: () => openActivity(first) },
   ], [
     allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
   ]].map((group) => group.filter(Boolean));

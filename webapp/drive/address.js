@@ -1,6 +1,6 @@
 // The URL fragment names a view, and may name a file in it that is open or has the focus:
 // #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared
-// #trash   #trash/family   #trash/family/ID-OF-A-GROUP
+// #recent   #trash   #trash/family   #trash/family/ID-OF-A-GROUP
 
 import { encodePath } from '../shared/http.js';
 

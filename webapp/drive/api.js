@@ -71,6 +71,8 @@ export async function listTrash(Space) {
 
 export const info = (file) => request('GET', file, { info: true });
 
+export const activity = (item, query) => request('GET', item, { activity: true, ...query });
+
 export const versions = async (file) => (await allPages(file, { versions: true })).Entries
   .map((version) => (isEncrypted(file) ? { ...version, Size: plainSize(version.Size) } : version));
 

@@ -9,6 +9,7 @@ import { empty } from '../shared/parts.js';
 import { signOut } from '../shared/session.js';
 import { toast } from '../shared/toast.js';
 import { account, foldersAbove, isOwn, isReceived, may, mayShare, titleOf, topFolders } from './account.js';
+import { openActivity } from './activity.js';
 import { folderHash, trashHash } from './address.js';
 import { createFolder, deleteForever, restore, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
@@ -73,6 +74,7 @@ function places({ lockedSpace, folder = lockedSpace && { Space: lockedSpace }, h
   const [own, ...groups] = topFolders();
   const publicFiles = !account.isDrivePrivate && groups.pop();
   return [link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
+    link('#recent', 'clock', 'Recent'),
     link('#received', 'people', 'Shared with me'),
     link('#shared', 'link', 'Shared by me'),
     publicFiles && link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
@@ -115,6 +117,7 @@ function folderButtons(currentView, uploads) {
   return [mayShare(folder) && folder.Path !== '' && terse('Share folder', 'link', share),
     isEncrypted(folder) && terse('Encryption', 'key',
       (current) => openKeys(current, current.Path === '' && currentView().items.length === 0)),
+    may('see', folder) && terse('Activity', 'clock', openActivity),
     may('add', folder) && may('see', folder) && terse('New folder', 'newFolder', createFolder),
     may('add', folder) && el('button', { type: 'button', class: items.length > 0 ? 'button primary' : 'button',
       'aria-haspopup': 'menu', click: chooseUpload }, icon('upload'), 'Upload')];

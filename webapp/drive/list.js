@@ -28,7 +28,7 @@ export const listedItems = () => items;
 export function showList(next, nextUploads) {
   const isSameView = view?.hash === next.hash && view.column.title === next.column.title;
   view = next;
-  items = sorted(view.items);
+  items = view.isOrdered ? view.items : sorted(view.items);
   const stillSelected = isSameView ? selectedItems() : [];
   selectedKeys.clear();
   if (!isSameView) {

@@ -19,9 +19,9 @@ const checkbox = (label, click) => el('label', {}, el('input', { type: 'checkbox
 export function columnTitles(view, { onSort, onSelectAll }) {
   const direction = order.isAscending ? 'ascending' : 'descending';
   const title = (column, content) => el('div', { role: 'columnheader', 'data-column': column,
-    'aria-sort': column === order.column && direction }, content);
-  const sortable = (column, text) => title(column,
-    el('button', { type: 'button', click: () => onSort(column) }, text, column === order.column && icon('right')));
+    'aria-sort': !view.isOrdered && column === order.column && direction }, content);
+  const sortable = (column, text) => title(column, view.isOrdered ? text
+    : el('button', { type: 'button', click: () => onSort(column) }, text, column === order.column && icon('right')));
   return [cell('pick', checkbox('Select all', ({ target }) => onSelectAll(target.checked))), sortable('name', 'Name'),
     title('note', view.column.title), view.isTrash ? cell('size') : sortable('size', 'Size'),
     sortable('changed', view.isTrash ? 'Removed' : 'Changed'),
@@ -30,6 +30,7 @@ export function columnTitles(view, { onSort, onSelectAll }) {
 
 export function itemRow(item, view, { onSelect, onMenu }) {
   const note = view.column.text(item);
+  const changed = item.ChangedAt ?? item.ModifiedAt;
   const menuButton = iconButton('more', 'Actions', item.Name, () => onMenu(menuButton));
   menuButton.ariaHasPopup = 'menu';
   return el('div', { role: 'row' },
@@ -37,7 +38,7 @@ export function itemRow(item, view, { onSelect, onMenu }) {
     nameCell(item, view.isTrash ? item.members && trashHash(item) : hashOf(item)),
     cell('note', note ? [view.column.icon && icon(view.column.icon(item)), el('span', { title: note }, note)] : null),
     cell('size', item.Size >= 0 && bytes(item.Size)),
-    cell('changed', item.ModifiedAt && el('time', { datetime: item.ModifiedAt }, date(item.ModifiedAt))),
+    cell('changed', changed && el('time', { datetime: changed }, date(changed))),
     cell('actions', view.isTrash ? button('Restore', () => restore([item]), '', item.Name)
       : mayShare(item) && iconButton('link', 'Share', item.Name, () => share(item)), menuButton));
 }

@@ -1,5 +1,6 @@
 // Loads what an address shows. A view has a `title`, its `items`, a `column` that says more about each item, and the
-// icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself.
+// icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself. If it
+// `isOrdered`, its items cannot be sorted in another way.
 
 import { isFolder, subjectOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
@@ -10,6 +11,7 @@ import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf
 import { info, listFolder, listTrash, rememberId } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { lockedView } from './locked.js';
+import { recent } from './recent.js';
 import { grouped } from './trash-groups.js';
 
 const MOST_RESULTS = 50;
@@ -33,7 +35,7 @@ const SHARED_BY = {
   title: 'Shared by',
   text: (item) => distinct(account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy)),
 };
-const VIEWS = new Map(Object.entries({ files, search, received, shared, trash }));
+const VIEWS = new Map(Object.entries({ files, search, recent, received, shared, trash }));
 
 const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));
 const distinct = (texts) => [...new Set(texts)].join(', ');

@@ -1,15 +1,25 @@
-// The read-only log of administrators' actions.
+// The read-only logs: of administrators' actions, and under #audit/files that of changes.
 
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { at } from '../format.js';
+import { changesCard } from './changes.js';
 import { host } from './network/servers.js';
 
 const ROWS = 50;
+const LOGS = { '': 'Administration', files: 'Files' };
+
+const tabs = (current) => el('nav', { class: 'log-tabs', 'aria-label': 'Logs' }, Object.entries(LOGS)
+  .map(([place, title]) => el('a', { href: `#audit/${place}`, 'aria-current': place === current && 'page' }, title)));
 
 export const audit = {
   title: 'Audit',
-  async show(view, { attempt }) {
+  async show(view, { attempt, place }) {
+    if (place === 'files') {
+      view.replaceChildren(head('Audit', 'Changes of files, and what administrators read of other people’s files'),
+        tabs(place), await changesCard(attempt));
+      return;
+    }
     const rows = await api.get(`audit?limit=${ROWS}`);
     const box = card('');
     let isLast = rows.length < ROWS;
@@ -33,7 +43,7 @@ export const audit = {
       rows.push(...older);
       draw();
     });
-    view.replaceChildren(head('Audit', 'Entries cannot be changed or deleted'), box);
+    view.replaceChildren(head('Audit', 'Entries cannot be changed or deleted'), tabs(''), box);
     draw();
   },
 };

@@ -15,6 +15,7 @@ import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.drive.AccountAdminResource;
 import apidrive.api.admin.drive.ShareAdminResource;
+import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
@@ -35,6 +36,7 @@ import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.log.RecentFiles;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.s3.Multiparts;
@@ -136,6 +138,7 @@ final class AccessModule implements AutoCloseable {
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, new Search(database, policies())),
+                new RecentResource(authenticator, new RecentFiles(database)),
                 policy.resource(),
                 new AccountAdminResource(accounts, passwords, spaces, policy.stored(), config.url()));
     }

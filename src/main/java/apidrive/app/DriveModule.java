@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import apidrive.api.admin.drive.ChangeLogResource;
 import apidrive.api.admin.drive.FileAdminResource;
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.dav.DavQueries;
@@ -35,8 +36,11 @@ import apidrive.directory.legacy.Annotations;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.HifadhiInstances;
 import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.log.Activity;
+import apidrive.directory.log.AdministratorReads;
 import apidrive.directory.log.ChangeFeed;
 import apidrive.directory.log.FoldJob;
+import apidrive.directory.log.LogSearch;
 import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.s3.Buckets;
@@ -95,8 +99,8 @@ final class DriveModule implements AutoCloseable {
         this.listing = new Listing(database);
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
-                new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp),
-                traffic.rateLimit());
+                new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp,
+                new AdministratorReads(database, context.clock()), new Activity(database)), traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
@@ -142,7 +146,8 @@ final class DriveModule implements AutoCloseable {
     List<Object> adminResources(Audit audit) {
         Database database = context.directoryDatabase();
         return Stream.concat(Stream.of(new FileAdminResource(database, directory, listing, audit),
-                new HifadhiResource(database), new SosResource(blobs, audit)), dtfc.adminResources(audit)).toList();
+                new ChangeLogResource(new LogSearch(database)), new HifadhiResource(database),
+                new SosResource(blobs, audit)), dtfc.adminResources(audit)).toList();
     }
 
     /** The protocols of other systems. */

@@ -38,7 +38,7 @@ public final class RowCountJob implements Job {
              WHERE is_urgent OR counted + added > row_limit / 16""".formatted(RowUsage.OTHERS_ADD);
     /**
      * Reads the reported bytes in the same snapshot as the rows. The pieces after the first stripe of a content do
-     * not count, because the quota limits them.
+     * not count, because the quota limits them. Nor do the reads of administrators, which the owner cannot prevent.
      */
     private static final String COUNT = """
             SELECT added, (SELECT COALESCE(sum(%d + texts), 0) FROM (
@@ -50,7 +50,7 @@ public final class RowCountJob implements Job {
                                   SELECT media_type, headers, metadata, s3_tags FROM directory.version
                                    WHERE space = used.space AND content = used.content OFFSET 0) AS version
                  UNION ALL SELECT space, 0 FROM directory.content
-                 UNION ALL SELECT space, directory.text_bytes(change) FROM directory.change
+                 UNION ALL SELECT space, directory.text_bytes(change) FROM directory.change WHERE action <> 'read'
                  UNION ALL SELECT space, octet_length(path) FROM directory.trash
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.place
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key

@@ -24,6 +24,8 @@ import apidrive.directory.Trash;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DavCopyOrMove;
+import apidrive.directory.log.LoggedChange;
+import apidrive.directory.log.Slice;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.ContentWriter;
 import apidrive.drive.upload.Destination;
@@ -161,6 +163,11 @@ public final class Drive {
     /** Returns the entries of a folder whose paths begin with {@code prefix}, and reads them page by page. */
     public Stream<Entry> listAll(FilePath folder, String prefix, boolean isRecursive) {
         return services.listing().all(folder, caller, prefix, isRecursive);
+    }
+
+    /** Returns what has happened to a file or in a folder before a position of the log, newest first. */
+    public Slice<LoggedChange> activity(FilePath path, long before, PageLimit limit) {
+        return services.activity().of(path, caller, before, limit);
     }
 
     /** Creates a folder and the missing ones above it; returns false if it existed. */

@@ -12,6 +12,8 @@ import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.log.Activity;
+import apidrive.directory.log.AdministratorReads;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.Destination;
@@ -25,7 +27,7 @@ import apidrive.piece.PieceReader;
 /** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
-        OwnerLimits owners, BooleanSupplier isDirectoryUp) {
+        OwnerLimits owners, BooleanSupplier isDirectoryUp, AdministratorReads reads, Activity activity) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
                 draft -> directory.put(path, caller, condition, draft));
@@ -43,8 +45,12 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
                 .orElseGet(() -> reader.open(version.object()));
     }
 
-    /** Opens the version at this path for a caller. A reset that takes the caller's right ends the read. */
+    /**
+     * Opens the version at this path for a caller. A reset that takes the caller's right ends the read. An
+     * administrator's read is logged when it asks for bytes, so a HEAD request is none.
+     */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
-        return open(version).withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller));
+        return open(version).withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller))
+                .withListener(() -> reads.log(path, version, caller));
     }
 }

@@ -47,6 +47,7 @@ public final class Thumbnails {
         if (file.object().size() > MAX_FILE_BYTES) {
             throw UNSUPPORTED_MEDIA_TYPE.because("this file is too large for a thumbnail");
         }
+        file.reportRead();
         Key key = new Key(file.object().root(), file.object().digests().sha256(), size);
         Optional<Thumbnail> thumbnail = cache.getIfPresent(key);
         if (thumbnail == null) {

@@ -12,6 +12,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
+import apidrive.directory.log.LoggedChange;
 import apidrive.http.MetadataHeaders;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
@@ -56,6 +57,14 @@ public final class FileDocuments {
         ObjectDigests digests = version.object().digests();
         return file(path.name(), version).with("Metadata", metadata).with("Sha1", digests.sha1())
                 .with("Sha256", digests.sha256()).with("Sha512", digests.sha512());
+    }
+
+    /** A row of the log, for people to read. */
+    public static Document activity(LoggedChange change) {
+        return new Document().with("At", change.at()).with("Actor", change.actor().orElse(null))
+                .with("Action", change.action().text()).with("Path", change.path().orElse(null))
+                .with("OldPath", change.oldPath().orElse(null)).with("Detail", change.detail().orElse(null))
+                .with("Files", change.files());
     }
 
     /** The quota of a space and what it uses, in bytes. */

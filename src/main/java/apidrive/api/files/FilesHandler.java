@@ -19,6 +19,8 @@ import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.log.LoggedChange;
+import apidrive.directory.log.Slice;
 import apidrive.directory.secret.Secret;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
@@ -73,6 +75,9 @@ public final class FilesHandler extends FileRoutes {
             return request.answer(FileDocuments.page(drive.trash(path.space(), request.number("after"),
                     request.limit()), FileDocuments::item, Trash.Item::number));
         }
+        if (request.isSet("activity")) {
+            return request.answer(activity(request, drive));
+        }
         if (path.isFolder() && request.isSet("info")) {
             Listing.Folder folder = parts.listing().folder(path, drive.caller());
             return request.answer(FileDocuments.entry(folder.entry()).with("Rights", folder.rights().texts()));
@@ -92,6 +97,13 @@ public final class FilesHandler extends FileRoutes {
         }
         OpenFile file = drive.open(path, request.version());
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
+    }
+
+    private static Document activity(FileRequest request, Drive drive) {
+        long before = request.has("after") ? request.number("after") : Long.MAX_VALUE;
+        Slice<LoggedChange> found = drive.activity(request.path(), before, request.limit());
+        return new Document().with("Entries", found.items().stream().map(FileDocuments::activity).toList())
+                .with("Next", found.next().orElse(null));
     }
 
     private Document versions(FileRequest request, Drive drive) {

@@ -52,7 +52,7 @@ public final class VisibleLog {
                    SELECT sees_shares, sees_actors, %s AS sees_path, old_path IS NOT NULL AND %s AS sees_old_path
                      FROM viewer OFFSET 0) AS seen
              WHERE space = ? AND position > 0 AND (sees_path OR sees_old_path AND action = 'move')
-               AND action <> 'read' AND (sees_shares OR action NOT IN ('share', 'unshare'))
+               AND (action <> 'read' OR ?) AND (sees_shares OR action NOT IN ('share', 'unshare', 'read'))
             """.formatted(SEES.formatted("path", "folders || entry"),
             SEES.formatted("old_path", "old_folders || CASE WHEN is_folder AND action = 'move' THEN entry END"));
 
@@ -60,12 +60,22 @@ public final class VisibleLog {
     private final Caller caller;
     private final Optional<String> starts;  // empty: the caller's right is not a share
     private final boolean seesActors;
+    private final boolean hasReads;
 
     private VisibleLog(Found top, Caller caller, Optional<String> starts) {
         this.top = top;
         this.caller = caller;
         this.starts = starts;
         this.seesActors = caller.isAdministrator() || caller.account().isPresent() && !top.path().isPublic();
+        this.hasReads = false;
+    }
+
+    private VisibleLog(VisibleLog changes) {
+        this.top = changes.top;
+        this.caller = changes.caller;
+        this.starts = changes.starts;
+        this.seesActors = changes.seesActors;
+        this.hasReads = true;
     }
 
     /** Returns empty if there is no such space, or if the caller may see nothing in it. A link sees no log. */
@@ -81,6 +91,11 @@ public final class VisibleLog {
         return Sql.first(connection, STARTS, row -> Optional.ofNullable(row.getString(1)),
                 account.subjects(connection), top.space()).orElseThrow()
                 .map(starts -> new VisibleLog(top, caller, Optional.of(starts)));
+    }
+
+    /** Returns a log that also has the reads of administrators, if the caller sees the whole space. */
+    VisibleLog withReads() {
+        return new VisibleLog(this);
     }
 
     /** The number of the space. */
@@ -116,7 +131,7 @@ public final class VisibleLog {
         Optional<CredentialLimit.Folder> folder = caller.limit().folder().filter(own -> !own.path().isTop());
         Object[] viewer = {starts.orElse(null), folder.map(CredentialLimit.Folder::entry).orElse(null),
             folder.map(own -> own.path().toString()).orElse(null), starts.isEmpty() && !caller.limit().isLimited(),
-            seesActors, space()};
+            seesActors, space(), hasReads};
         return new PageBuilder<>(limit, LoggedChange::pageBytes).read(connection, SELECT + rest, LoggedChange::of,
                 Stream.concat(Arrays.stream(viewer), Arrays.stream(values)).toArray());
     }

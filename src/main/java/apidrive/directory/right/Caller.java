@@ -85,6 +85,12 @@ public record Caller(String name, String client, boolean isAdministrator, Option
                 CredentialLimit.NONE, owner, session);
     }
 
+    /** Returns the caller with only the rights that its account, its groups and its address have. */
+    public Caller withoutAdministration() {
+        return new Caller(name, client, false, account, secret, otherSubjects, lockTokens, credential, limit, owner,
+                session);
+    }
+
     /**
      * Returns this caller, if it may decide about stores, storage policies and settings of spaces; otherwise throws
      * FORBIDDEN. A stolen credential could move all files to the thief's store. An administrator's token is enough,

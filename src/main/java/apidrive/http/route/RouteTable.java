@@ -39,7 +39,7 @@ public final class RouteTable {
         /api/drive/openapi.json                     jax-rs    all      client   read     any-case
         /api/drive/{session,jwt,registration}       jax-rs    own      client   read     any-case no-store directory
         /api/drive/{account/*,password-link/*}      jax-rs    own      client   read     any-case no-store directory
-        /api/drive/{shares/*,people,search}         jax-rs    own      client   read     any-case no-store directory
+        /api/drive/{shares/*,people,search,recent}  jax-rs    own      client   read     any-case no-store directory
         /api/drive/{storage/*,encryption/*}         jax-rs    own      client   read     any-case no-store directory
         /api/drive/join                             jax-rs    own      client   none     no-store directory
         /accounts/login/*                           jax-rs    own      client   read     no-store directory
@@ -63,6 +63,7 @@ public final class RouteTable {
         /api/admin/directory/switch                 jax-rs    admin    admin    none     no-store directory
         /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
         /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store directory
+        /api/admin/{changes,changes.csv}            jax-rs    admin    admin    none     no-store directory
 
         /{admin/*,shared/*,style.css}               page      all      admin    read
         /lib/chart.js                               page      all      admin    read

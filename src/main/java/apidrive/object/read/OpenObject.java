@@ -15,15 +15,21 @@ public final class OpenObject {
     private final StoredObject object;
     private final StoredBytes.Ranges ranges;
     private final Optional<ChunkTree> tree;  // empty for a private file, which may have moved to other stores
+    private final Runnable listener;
 
     OpenObject(StoredObject object, ChunkTree tree) {
         this(object, (from, to) -> tree.openRange(from, to, leaf -> { }), Optional.of(tree));
     }
 
     OpenObject(StoredObject object, StoredBytes.Ranges ranges, Optional<ChunkTree> tree) {
+        this(object, ranges, tree, () -> { });
+    }
+
+    private OpenObject(StoredObject object, StoredBytes.Ranges ranges, Optional<ChunkTree> tree, Runnable listener) {
         this.object = object;
         this.ranges = ranges;
         this.tree = tree;
+        this.listener = listener;
     }
 
     /**
@@ -47,6 +53,16 @@ public final class OpenObject {
         }, tree);
     }
 
+    /** Returns a view that runs {@code onRead} before it opens a range. An exception from it prevents the read. */
+    public OpenObject withListener(Runnable onRead) {
+        return new OpenObject(object, this::openRange, tree, onRead);
+    }
+
+    /** Runs the {@linkplain #withListener listener}, for a caller that answers from a cache and opens no range. */
+    public void reportRead() {
+        listener.run();
+    }
+
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
     public OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
         ObjectHasher hash = new ObjectHasher();
@@ -67,6 +83,7 @@ public final class OpenObject {
 
     /** Starts reading the range [{@code from}, {@code to}). The caller must close the result. */
     public RangeReader openRange(long from, long to) {
+        reportRead();
         return ranges.open(from, to);
     }
 

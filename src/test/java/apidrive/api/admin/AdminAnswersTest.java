@@ -92,7 +92,8 @@ class AdminAnswersTest {
                 : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
                 "network/heal", "shares", "storage", "store-problems", "directory",
-                "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi")) {
+                "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi", "changes",
+                "changes.csv")) {
             done(done, admin.get(path));
         }
         done(done, admin.head("events"));

@@ -2,6 +2,7 @@ package apidrive.api.admin;
 
 import static apidrive.testing.TestAdmin.adminApi;
 import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,6 +122,22 @@ class AdminPageIT {
         assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isZero();
         browser.show("audit");
         assertThat(browser.text()).contains("unblock-chunk").contains(id);
+    }
+
+    @Test
+    void the_log_of_changes_is_searched_and_exported_with_one_filter() {
+        List.of("plan.txt", "notes.txt").forEach(name -> TestClient.of(node).write(FILES + "public/" + name, name));
+        browser.show("audit");
+        browser.clickOn(".log-tabs a:last-child");
+        browser.awaitText("public/notes.txt");
+        browser.screenshot("admin-changes");
+        assertThat(browser.violations()).isEmpty();
+
+        browser.find("input[name=path]").sendKeys("PLAN", Keys.ENTER);
+
+        browser.await("one row", () -> browser.rows() == 1);
+        assertThat(browser.text()).contains("public/plan.txt");
+        assertThat(browser.find("a[download]").getDomProperty("href")).endsWith("/api/admin/changes.csv?path=PLAN");
     }
 
     private static void chooseBlock(String id) {

@@ -48,6 +48,7 @@ class FileAnswersTest {
                 call("GET", "a/", null), call("GET", "?recursive&limit=1", null), call("GET", "?limit=0", null),
                 call("GET", "a/new?versions", null), call("GET", "a/b?info", null), call("PUT", "a/b?check", null),
                 call("GET", "a/?zip", null), call("GET", "a/b?thumbnail=96", null), web.get("/api/drive/search?q=a"),
+                call("GET", "a/?activity", null), web.get("/api/drive/recent"),
                 call("HEAD", "a/b", null), call("HEAD", "a/", null), call("HEAD", "none", null),
                 call("HEAD", "a/b", null, "If-None-Match", tag),
                 call("POST", "a/b?copy=a/copy", null), call("POST", "a/b?copy=a/copy", null),

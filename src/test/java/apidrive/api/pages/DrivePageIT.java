@@ -332,6 +332,30 @@ class DrivePageIT extends PageFixture {
     }
 
     @Test
+    void recent_leads_to_a_file_and_its_activity_says_who_did_what() {
+        open("Minutes", "march.txt", "Old/may.txt");
+        TestFiles.share(mara, "mara/Minutes/", "With", "jonas", "Rights", List.of("read", "change"));
+        jonas.ok("POST", FILES + "Minutes/march.txt?move=Minutes/zoo.txt");
+        TestAccounts.administrator(node).read(FILES + "Minutes/Old/may.txt");
+        browser.click("Activity");
+        browser.awaitText("jonas renamed “march.txt” to “zoo.txt”");
+        assertThat(browser.text())
+                .contains("opened “may.txt” as an administrator", "You shared the folder “Minutes” with jonas");
+        browser.assertFitsAndIsAccessible("drive-activity");
+        press(Keys.ESCAPE);
+
+        browser.size(1280, 900);
+        browser.click("Recent");
+        browser.await("the newest first", () -> names().indexOf("zoo.txt") == 0 && names().indexOf("may.txt") == 1);
+        browser.screenshot("drive-recent");
+        act("may.txt", "Show in folder");
+        awaitNames("may.txt");
+        act("may.txt", "Activity");
+        browser.awaitText("You saved “may.txt”");
+        press(Keys.ESCAPE);
+    }
+
+    @Test
     void a_long_list_has_only_the_rows_near_the_screen() {
         IntStream.rangeClosed(1, 80).forEach(day -> mara.status("PUT", FILES + "Diary/" + day + "/"));
         open("Diary");

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RightsTableTest {
     /** The rights that a request in a shared folder needs. Each request has a file or folder of its own. */
     private static final List<Row> BY_PATH = rows("""
-            see                     | GET ?recursive, GET file?versions
+            see                     | GET ?recursive, GET file?versions, GET ?activity, GET file?activity
             read                    | GET file, HEAD file, GET file?info, GET file?version=1
             read                    | GET folder/?zip, HEAD ?zip, POST ?zip, GET picture?thumbnail=96
             add                     | PUT new, PUT new-folder/, PUT checked?check
@@ -100,7 +100,7 @@ class RightsTableTest {
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
-            account | GET encryption, GET encryption/spaces/{name}/members
+            account | GET recent, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key
             session | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
             session | PUT encryption/spaces/{name}/members/{member}

@@ -1,0 +1,117 @@
+package apidrive.api.admin.drive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import apidrive.api.admin.QueryParameters;
+import apidrive.api.files.FileDocuments;
+import apidrive.common.name.Printable;
+import apidrive.common.sql.PageLimit;
+import apidrive.common.wire.Disposition;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.log.LogSearch;
+import apidrive.directory.log.LoggedChange;
+import apidrive.directory.log.Slice;
+import apidrive.http.AbortedResponseFilter;
+import apidrive.http.Answer;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+
+/** Searches and exports the log of changes of all spaces. */
+@Path("/api/admin")
+public final class ChangeLogResource {
+    private static final List<String> COLUMNS =
+            List.of("At", "Space", "Actor", "Client", "Action", "Path", "OldPath", "Detail");
+    /** Where a spreadsheet would begin a formula: in some languages it splits cells at semicolons, even in quotes. */
+    private static final Pattern FORMULA = Pattern.compile("(?<=^|;)(?=[\\p{Z}\"]*+[-=+@－＝＋＠])");
+
+    private final LogSearch log;
+
+    public ChangeLogResource(LogSearch log) {
+        this.log = log;
+    }
+
+    /** Returns at most {@code limit} rows (1 to 1,000), newest first. A page that is not the last may be empty. */
+    @GET
+    @Path("changes")
+    @Produces(Format.JSON_TYPE)
+    public Document page(@QueryParam("limit") @DefaultValue("50") String limit, @Context UriInfo url) {
+        Slice<LogSearch.Match> found =
+                log.find(filter(url), text(url, "after"), PageLimit.ofAnswer(QueryParameters.limit(limit)));
+        return new Document().with("Entries", found.items().stream().map(ChangeLogResource::describe).toList())
+                .with("Next", found.next().orElse(null));
+    }
+
+    /** Streams all rows that match as CSV (RFC 4180). A slow client holds no connection to the database. */
+    @GET
+    @Path("changes.csv")
+    public Response export(@Context UriInfo url, @Context HttpServletRequest request) {
+        LogSearch.Filter filter = filter(url);
+        Slice<LogSearch.Match> first = log.find(filter, Optional.empty(), PageLimit.STREAMED);
+        return Answer.of(200).with("Content-Type", "text/csv" + Answer.CHARSET)
+                .with("Content-Disposition", Disposition.of(true, Optional.of("changes.csv")))
+                .body(out -> AbortedResponseFilter.guard(request, "export of the log",
+                        () -> write(filter, first, new BufferedWriter(new OutputStreamWriter(out, UTF_8)))))
+                .toResponse();
+    }
+
+    private void write(LogSearch.Filter filter, Slice<LogSearch.Match> first, Writer out) throws IOException {
+        out.write('\uFEFF' + line(COLUMNS));  // without the byte order mark, Excel does not read UTF-8
+        for (Slice<LogSearch.Match> slice = first; ; slice = log.find(filter, slice.next(), PageLimit.STREAMED)) {
+            for (LogSearch.Match match : slice.items()) {
+                out.write(line(cells(match)));
+            }
+            out.flush();
+            if (slice.next().isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    private static List<String> cells(LogSearch.Match match) {
+        LoggedChange change = match.change();
+        return List.of(change.at().toString(), match.space().orElse(""), change.actor().orElseThrow(), match.client(),
+                change.action().text(), change.path().orElseThrow(), change.oldPath().orElse(""),
+                change.detail().orElse(""));
+    }
+
+    private static String line(List<String> cells) {
+        return cells.stream().map(cell -> FORMULA.matcher(Printable.of(cell)).replaceAll("'").replace("\"", "\"\""))
+                .collect(Collectors.joining("\",\"", "\"", "\"\r\n"));
+    }
+
+    private static Document describe(LogSearch.Match match) {
+        return FileDocuments.activity(match.change()).with("Space", match.space().orElse(null))
+                .with("Client", match.client());
+    }
+
+    private static LogSearch.Filter filter(UriInfo url) {
+        return new LogSearch.Filter(text(url, "space"), text(url, "actor"), text(url, "action"),
+                text(url, "path").orElse(""), time(url, "from"), time(url, "until"));
+    }
+
+    private static Optional<String> text(UriInfo url, String name) {
+        return Optional.ofNullable(url.getQueryParameters().getFirst(name)).filter(value -> !value.isEmpty());
+    }
+
+    private static Optional<Instant> time(UriInfo url, String name) {
+        return text(url, name).map(value -> QueryParameters.time(name, value));
+    }
+}

@@ -1,0 +1,126 @@
+// The dialog that says who did what with a file or in a folder, and when.
+
+import { isFolder, nameOf } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { plural, sentence } from '../shared/format.js';
+import { button, openDialog } from '../shared/forms.js';
+import { account, titleOf } from './account.js';
+import { parentOf } from './address.js';
+import { activity } from './api.js';
+import { keyOf } from './crypto/keyring.js';
+
+const ROWS = 50;
+const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
+const UNREADABLE = '(unreadable name)';
+const dateAndTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+
+const timeOf = (text) => dateAndTime.format(new Date(text));
+const quoted = (item) => `“${titleOf(item)}”`;
+
+/** What the actor did. `it` names the file or folder. */
+const DEEDS = new Map(Object.entries({
+  write: (it) => `saved ${it}`,
+  create: (it) => `created ${it}`,
+  move: moved,
+  copy: (it, { from, to }) => {
+    if (from?.Path === to.Path) {
+      return `restored an earlier version of ${it}`;
+    }
+    return from ? `created ${it} as a copy of ${quoted(from)}` : `added ${it}`;
+  },
+  trash: (it) => `moved ${it} to the trash`,
+  restore: (it) => `restored ${it} from the trash`,
+  delete: (it) => `deleted ${it} for good`,
+  purge: (it) => `deleted ${it} from the trash`,
+  prune: (it) => `deleted an earlier version of ${it}`,
+  rewind: (it, { Detail }) => `rewound ${it}${Date.parse(Detail) ? ` to ${timeOf(Detail)}` : ''}`,
+  share: (it, { Detail }) => `shared ${it} ${recipientOf(Detail)}`,
+  unshare: (it, { Detail }) => `stopped sharing ${it} ${recipientOf(Detail)}`,
+  read: (it) => `opened ${it} as an administrator`,
+  touch: (it) => `changed the date or permissions of ${it}`,
+  annotate: (it) => `changed the properties of ${it}`,
+  tag: (it) => `changed the tags of ${it}`,
+  configure: (it) => `changed the settings of ${it}`,
+}));
+
+export function openActivity(item) {
+  const dialog = openDialog(`Activity of ${quoted(item)}`);
+  const list = el('ul', { class: 'activity', tabindex: 0, 'aria-label': 'Changes, the newest first' });
+  const end = el('div', { role: 'status' }, el('p', { class: 'soft' }, 'Loading…'));
+
+  async function load(after) {
+    try {
+      const { changes, next } = await findChanges(item, after);
+      list.append(...changes.map((change) => line(change, item)));
+      list.hidden = list.childElementCount === 0;
+      end.replaceChildren(next ? button('Show older', () => loadOlder(next)) : el('p', { class: 'soft' },
+        list.hidden ? 'There is no activity to show.' : 'There is nothing older to show.'));
+    } catch (failure) {
+      end.replaceChildren(el('p', { class: 'error' }, sentence(failure.message)),
+        button('Try again', () => loadOlder(after)));
+    }
+  }
+
+  function loadOlder(after) {
+    list.focus({ preventScroll: true });
+    end.replaceChildren(el('p', { class: 'soft' }, 'Loading…'));
+    load(after);
+  }
+
+  dialog.show(list, end);
+  load(null);
+}
+
+/** Returns {changes, next}. A change has the places `to` and `from` with plain paths; null if they are not shown. */
+async function findChanges(item, after) {
+  const rows = [];
+  let next = after;
+  for (let request = 0; request < MOST_REQUESTS && rows.length < ROWS && (next || request === 0); request++) {
+    const page = await activity(item, { limit: ROWS, ...next && { after: next } });
+    rows.push(...page.Entries);
+    next = page.Next;
+  }
+  const key = keyOf(item);
+  const place = async (path) => (path === null ? null
+    : { Space: item.Space, Path: key && path ? await key.decryptPath(path) ?? UNREADABLE : path });
+  return { next, changes: await Promise.all(rows.map(async (row) =>
+    ({ ...row, to: await place(row.Path), from: await place(row.OldPath) }))) };
+}
+
+function line(change, item) {
+  const subject = change.to ?? change.from;
+  const it = isFolder(subject) && subject.Path !== '' ? `the folder ${quoted(subject)}` : quoted(subject);
+  const deed = DEEDS.get(change.Action)?.(it, change) ?? `changed ${it}`;
+  const folder = parentOf(subject);
+  const isBelow = isFolder(item) && folder.Path.length > item.Path.length;
+  return el('li', {}, el('strong', {}, actorOf(change)), ` ${deed}`, el('small', {}, [timeOf(change.At),
+    isBelow && `in ${quoted(folder)}`, isFolder(subject) && change.Files > 0 && plural(change.Files, 'file')]
+    .filter(Boolean).join(' · ')));
+}
+
+function actorOf({ Actor }) {
+  if (Actor === account.name) {
+    return 'You';
+  }
+  if (Actor === null || Actor === 'everybody') {
+    return 'Someone';
+  }
+  return Actor.startsWith('link ') ? 'Someone with a link' : Actor;
+}
+
+function moved(it, { from, to }) {
+  if (!from || !to) {
+    return to ? `added ${it}` : `moved ${it} away`;
+  }
+  if (parentOf(from).Path === parentOf(to).Path) {
+    return `renamed ${quoted(from)} to ${quoted(to)}`;
+  }
+  return `moved ${quoted(from)} from ${quoted(parentOf(from))} to ${quoted(parentOf(to))}`
+    + (nameOf(from) === nameOf(to) ? '' : ` as ${quoted(to)}`);
+}
+
+/** The detail of a share begins with its kind and its recipient. */
+function recipientOf(detail) {
+  const [kind, name] = detail.split(' ');
+  return { link: 'by a link', everybody: 'with everyone' }[kind] ?? `with ${name}`;
+}
