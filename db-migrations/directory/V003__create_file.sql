@@ -112,8 +112,7 @@ CREATE INDEX folder_by_parent ON directory.entry (space, parent, key) WHERE righ
 
 COMMENT ON TABLE directory.entry IS 'One row per folder and per file';
 COMMENT ON COLUMN directory.entry.space IS 'Space that contains the entry';
-COMMENT ON COLUMN directory.entry.entry IS
-    'Number of the entry; stays the same when the entry is renamed or moved, also to another private space';
+COMMENT ON COLUMN directory.entry.entry IS 'Number of the entry; stays the same when the entry is renamed or moved';
 COMMENT ON COLUMN directory.entry.parent IS
     'Folder that contains the entry; null: the top folder or the trash of the space';
 COMMENT ON COLUMN directory.entry.key IS
@@ -210,7 +209,7 @@ CREATE INDEX content_by_pin ON directory.content (content);
 COMMENT ON TABLE directory.content IS 'One row per stored content: the bytes of a version, and of its copies';
 COMMENT ON COLUMN directory.content.space IS 'Space that contains the versions';
 COMMENT ON COLUMN directory.content.content IS
-    'Pin of the chunks. A move gives it to a second space; it is released some days after no version uses it';
+    'Pin of the chunks; released some days after the last version with these bytes was deleted';
 COMMENT ON COLUMN directory.content.root IS 'SHA-256 of the root chunk';
 COMMENT ON COLUMN directory.content.size IS 'Size in bytes';
 COMMENT ON COLUMN directory.content.sha1 IS 'SHA-1 of the bytes';

@@ -3,7 +3,6 @@ package apidrive.directory;
 import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,12 +53,6 @@ public final class Directory {
     @FunctionalInterface
     public interface Step {
         void on(Change change) throws SQLException;
-    }
-
-    /** What a transaction does that changes two spaces. */
-    @FunctionalInterface
-    public interface Transfer {
-        void on(Change source, Change target) throws SQLException;
     }
 
     /** Runs last in each change of a public space, and throws QUOTA_EXCEEDED if its caller has stored too much. */
@@ -389,7 +382,8 @@ public final class Directory {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquire(connection, action, path, caller.client());
             Instant now = clock.instant();
-            Change change = begin(connection, path, caller, now);
+            Change change = new Change(connection, caller, now, now.plus(restoreWindow),
+                    EncryptionRule.check(connection, path, caller));
             T result;
             try {
                 result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
@@ -403,43 +397,10 @@ public final class Directory {
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
             }
-            charge(change, path, action);
+            change.chargeQuota(path.space());
+            rowLimit.charge(change, path.space(), action);
             return result;
         });
-    }
-
-    /** Runs a {@link #change} of two private spaces, which it locks exclusively. The first one may only lose files. */
-    public void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
-        beforeChange.run();
-        String owner = caller.owner().id();
-        writeBudget.await(owner);
-        database.run(connection -> {
-            writeBudget.requireShortWait(owner);
-            SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
-            Instant now = clock.instant();
-            Change source = begin(connection, from, caller, now);
-            Change target = begin(connection, to, caller, now);
-            try {
-                TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> {
-                    work.on(source, target);
-                    return null;
-                });
-            } finally {
-                writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
-            }
-            charge(target, to, Action.MOVE);
-            charge(source, from, Action.TRASH);
-        });
-    }
-
-    private Change begin(Connection connection, FilePath path, Caller caller, Instant now) throws SQLException {
-        return new Change(connection, caller, now, now.plus(restoreWindow),
-                EncryptionRule.check(connection, path, caller));
-    }
-
-    private void charge(Change change, FilePath path, Action action) throws SQLException {
-        change.chargeQuota(path.space());
-        rowLimit.charge(change, path.space(), action);
     }
 
     /** Runs a {@link #change} that has no result. */
@@ -462,7 +423,9 @@ public final class Directory {
         }
     }
 
-    /** Returns the new path of a file or folder, which must be in the same space. */
+    /**
+     * Returns the new path of a file or folder. It must be in the same space, because spaces do not share contents.
+     */
     private static FilePath destination(FilePath from, FilePath to) {
         if (!from.space().equals(to.space())) {
             throw new IllegalArgumentException("rows cannot be moved or copied to another space");

@@ -17,7 +17,7 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /** Checks and copies folders with everything in them. The calling method owns the transaction. */
-public final class FolderRows {
+final class FolderRows {
     /** Maximum entries per folder copy, so that a small request cannot start a long transaction. */
     private static final int MAX_COPIED = 10_000;
 
@@ -105,7 +105,7 @@ public final class FolderRows {
     }
 
     /** Throws FORBIDDEN if the caller may not delete the folder and everything in it. */
-    public static void requireRights(Connection connection, Change.Target folder, Caller caller) throws SQLException {
+    static void requireRights(Connection connection, Change.Target folder, Caller caller) throws SQLException {
         if (!folder.inherited().has(Right.DELETE) && queryLong(connection, NOT_OWNED, folder.space(), folder.entry(),
                 folder.space(), folder.space(), caller.withoutLimit().subjects(connection)) != 0) {
             throw FORBIDDEN.because("the folder contains files or folders that are not yours, to which you do not "
@@ -117,7 +117,7 @@ public final class FolderRows {
      * Throws MALFORMED if moving or copying a folder to {@code to} would give something in it a path with too many
      * names or bytes. Reads nothing unless the folder's own path gets longer.
      */
-    public static void requirePathsFit(Connection connection, int space, long entry, FilePath from, FilePath to)
+    static void requirePathsFit(Connection connection, int space, long entry, FilePath from, FilePath to)
             throws SQLException {
         if (!to.isFolder() || to.keys().size() <= from.keys().size() && bytes(to) <= bytes(from)) {
             return;

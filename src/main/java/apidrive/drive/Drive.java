@@ -26,7 +26,6 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.log.LoggedChange;
 import apidrive.directory.log.Slice;
-import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.ContentWriter;
 import apidrive.drive.upload.Destination;
@@ -143,7 +142,7 @@ public final class Drive {
 
     /** Opens the bytes of a version that the directory has returned for a public space. */
     public OpenObject open(FileVersion version) {
-        return services.reader().open(version.object());
+        return services.open(version);
     }
 
     /** Opens the public bytes of any node by their SHA-1, SHA-256 or SHA-512, in hexadecimal; empty if unknown. */
@@ -178,20 +177,11 @@ public final class Drive {
 
     /**
      * Moves a file or folder, within its space or to another, and returns its new path. Throws FILE_EXISTS unless
-     * {@code isOverwrite}. A move to another space leaves the original in the trash of the old one. Id, versions and
-     * shares go along {@linkplain CrossSpaceMove between private spaces}.
+     * {@code isOverwrite}. A move to another space leaves older versions and shares in the trash of the old one.
      */
     public FilePath move(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) throws IOException {
-        if (from.space().equals(to.space())) {
-            return services.directory().move(from, to, caller, condition, isOverwrite);
-        }
-        FilePath newPath = from.destination(to);
-        services.directory().requireSource(from, newPath, caller, condition, true);
-        if (!CrossSpaceMove.applies(from, to)) {
-            return transfer(from, newPath, condition, isOverwrite).move();
-        }
-        new CrossSpaceMove(from, newPath, condition, isOverwrite).run(services.directory(), caller);
-        return newPath;
+        return from.space().equals(to.space()) ? services.directory().move(from, to, caller, condition, isOverwrite)
+                : transfer(from, from.destination(to), condition, isOverwrite).move();
     }
 
     /** Copies a version of a file, or a folder, and returns the path of the copy. Throws like {@link #move}. */
@@ -213,10 +203,6 @@ public final class Drive {
             return;
         }
         services.directory().requireSource(request.from(), request.to(), caller, request.condition(), isMove);
-        if (isMove && CrossSpaceMove.applies(request.from(), request.to())) {
-            request.moveToOtherSpace();
-            return;
-        }
         request.freeDestination();
         SpaceTransfer transfer = new SpaceTransfer(contents, caller, request.from(), request.to(), request.condition(),
                 Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()), true);

@@ -223,7 +223,7 @@ final class SpaceWithStores implements AutoCloseable {
 
     byte[] read(FileVersion file, long from, long to) {
         OpenObject open = objects.open(file.object(), file.encrypted().orElseThrow().encoding(),
-                reader.of(NAME, file.content()));
+                reader.of(file.content()));
         try (RangeReader range = open.openRange(from, to)) {
             return readAll(range.stream());
         }

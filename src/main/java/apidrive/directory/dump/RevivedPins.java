@@ -49,7 +49,7 @@ public final class RevivedPins {
                SET content = CASE content WHEN given.old THEN given.new ELSE content END,
                    pin = CASE pin WHEN given.old THEN given.new ELSE pin END
               FROM (SELECT ?::uuid AS new, ?::uuid AS old) AS given
-             WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = given.new LIMIT 1), given.old)""";
+             WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = given.new), given.old)""";
 
     /** A pin to check. It has no root if it was deleted meanwhile, or if its bytes are in pieces. */
     record Due(UUID pin, boolean wasLost, Optional<ChunkId> root) {
@@ -110,11 +110,7 @@ public final class RevivedPins {
         directory.inTransactionByIndex(connection -> {
             int owners = 0;
             for (String statement : REPLACE_OWNER) {
-                int changed;
-                do {  // a move that the statement has waited for may have given the old pin to another space
-                    changed = Sql.run(connection, statement, fresh, old);
-                    owners += changed;
-                } while (changed > 0);
+                owners += Sql.run(connection, statement, fresh, old);
             }
             if (owners > 0) {
                 Sql.run(connection, REPLACE_IN_UPLOAD, fresh, old);

@@ -14,9 +14,6 @@ import apidrive.directory.Action;
  * @param detail the recipient and rights of a share, or the name of a tag
  */
 public record Event(Action action, EntryPath target, Optional<EntryPath> source, Optional<String> detail) {
-    /** The detail of a move from or to another space. It has no name, because a reader may not know that space. */
-    public static final String OTHER_SPACE = "another space";
-
     private static final int ABBREVIATED_BYTES = 255;  // with its row, less than the 512 bytes of a public entry
     private static final String ELLIPSIS = "…";
 

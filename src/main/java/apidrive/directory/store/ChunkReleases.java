@@ -70,8 +70,7 @@ public final class ChunkReleases {
                 } else {
                     Sql.run(connection, SET_RELEASE, null, due.space(), due.set());
                     // downloads that began on the chunks get time to end
-                    PendingReleases.addUnlessShared(connection, Deleted.withoutPayer(due.pin()),
-                            now.plus(minRetention()));
+                    PendingReleases.add(connection, Deleted.withoutPayer(due.pin()), now.plus(minRetention()));
                 }
             }
             return sets.size();
