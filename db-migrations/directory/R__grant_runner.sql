@@ -25,6 +25,8 @@ GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key TO "${ru
 GRANT UPDATE (position, files) ON directory.change TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.changed_entry, directory.total TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.place TO "${runner}";
+GRANT SELECT ON directory.placement TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.rewind, directory.rewind_step TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.row_usage TO "${runner}";
 GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 

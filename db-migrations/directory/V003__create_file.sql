@@ -145,8 +145,9 @@ CREATE TABLE directory.place (
 
 -- Lists a folder as it was. It does not begin with `space`, for the reason given at entry_by_parent.
 CREATE INDEX place_by_parent ON directory.place (parent, space, key);
--- Finds the places whose time in the history has ended.
-CREATE INDEX place_by_end ON directory.place (space, until);
+-- Finds the places whose time in the history has ended. The condition is always true: only a query that repeats
+-- it can use this index, so a lookup by parent never reads all places of a space.
+CREATE INDEX place_by_end ON directory.place (space, until) WHERE since < until;
 
 COMMENT ON TABLE directory.place IS 'One row per place that a private file or folder has left, by a move or deletion';
 COMMENT ON COLUMN directory.place.space IS 'Space that contained the entry';

@@ -43,6 +43,8 @@ import apidrive.directory.log.FoldJob;
 import apidrive.directory.log.LogSearch;
 import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
+import apidrive.directory.rewind.RewindJob;
+import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyDeletions;
 import apidrive.directory.s3.KeyListing;
@@ -100,7 +102,8 @@ final class DriveModule implements AutoCloseable {
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
                 new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp,
-                new AdministratorReads(database, context.clock()), new Activity(database)), traffic.rateLimit());
+                new AdministratorReads(database, context.clock()), new Activity(database),
+                new Rewinds(directory, database)), traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
@@ -129,6 +132,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(),
                 capacity::ifComplete)));
         jobs.add(lock.guard(new FoldJob(lock.database())));
+        jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());

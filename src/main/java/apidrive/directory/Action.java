@@ -31,7 +31,9 @@ public enum Action {
     /** Renames or deletes a tag on all entries that have it. */
     RETAG,
     /** Sets the versioning of a bucket. */
-    CONFIGURE;
+    CONFIGURE,
+    /** Runs steps of a rewind. In the log, its start. */
+    REWIND;
 
     /** The name in the log and in the API. */
     public String text() {
@@ -51,7 +53,7 @@ public enum Action {
         return switch (this) {
             case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, TOUCH, SHARE, UNSHARE, READ, ANNOTATE, TAG -> false;
             case MOVE, TRASH, DELETE, PRUNE, TRANSFER -> path.isFolder();
-            case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE -> true;
+            case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE, REWIND -> true;
         };
     }
 
@@ -64,7 +66,7 @@ public enum Action {
             case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, PRUNE, TRANSFER, REPLACE, UPLOAD, LOCK,
                     CHANGE_LOCK, TOUCH -> true;
             case SHARE, ANNOTATE, TAG, RETAG, CONFIGURE -> false;
-            case UNSHARE, READ -> true;
+            case UNSHARE, READ, REWIND -> true;
         };
     }
 }

@@ -30,6 +30,11 @@ public final class AddedRows {
         }
     }
 
+    /** Counts texts that a statement has copied. */
+    public void addText(long textBytes) {
+        bytes += textBytes;
+    }
+
     /**
      * Counts many rows before they are written. Throws QUOTA_EXCEEDED unless the space has room for them, and for the
      * rows counted so far.

@@ -87,8 +87,12 @@ public final class Change {
     }
 
     /** Adds what this transaction has stored and freed to the counters of its space. Throws QUOTA_EXCEEDED. */
-    void chargeQuota(String space) throws SQLException {
-        Quota.add(connection, space, growth);
+    void chargeQuota(String space, Action action) throws SQLException {
+        if (action == Action.REWIND) {
+            Quota.addUnchecked(connection, space, growth);
+        } else {
+            Quota.add(connection, space, growth);
+        }
     }
 
     /** Counts the parts of unfinished uploads; {@code bytes} is negative if parts were removed. */

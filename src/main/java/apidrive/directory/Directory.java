@@ -397,7 +397,7 @@ public final class Directory {
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
             }
-            change.chargeQuota(path.space());
+            change.chargeQuota(path.space(), action);
             rowLimit.charge(change, path.space(), action);
             return result;
         });

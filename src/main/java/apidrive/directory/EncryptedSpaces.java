@@ -39,9 +39,14 @@ public final class EncryptedSpaces {
     private static final String IS_IN_USE = """
             SELECT EXISTS (SELECT FROM directory.entry WHERE space = ? AND parent IS NOT NULL)
                 OR EXISTS (SELECT FROM directory.share WHERE space = ?)""";
-    private static final String START = "UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
+    /** Starting and stopping delete the earlier places, or a rewind would bring back folders with the wrong names. */
+    private static final String START = """
+            WITH forgotten AS (DELETE FROM directory.place WHERE space = ?)
+            UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL""";
     private static final String STOP = """
-            WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?)
+            WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?),
+                 forgotten AS (DELETE FROM directory.place WHERE space = ?
+                                  AND (SELECT key_id FROM directory.space WHERE space = place.space) IS NOT NULL)
             UPDATE directory.space SET key_id = NULL WHERE space = ? AND key_id IS NOT NULL""";
     /** An account that has not accepted its key may only store its own envelope. */
     private static final String MAY_GIVE = """
@@ -91,7 +96,7 @@ public final class EncryptedSpaces {
     public void start(String name, UUID account, Envelope envelope, Audit.Actor actor) {
         database.run(connection -> {
             int space = lockEmpty(connection, name, account);
-            if (Sql.run(connection, START, envelope.keyId(), space) == 0) {
+            if (Sql.run(connection, START, space, envelope.keyId(), space) == 0) {
                 throw KEY_CONFLICT.because("the space '" + name + "' is encrypted already");
             }
             put(connection, space, account, envelope, actor);
@@ -103,7 +108,7 @@ public final class EncryptedSpaces {
     public void stop(String name, UUID account, Audit.Actor actor) {
         database.run(connection -> {
             int space = lockEmpty(connection, name, account);
-            if (Sql.run(connection, STOP, space, space) > 0) {
+            if (Sql.run(connection, STOP, space, space, space) > 0) {
                 Audit.recordSuccess(connection, actor, "stop-encryption", name);
             }
         });

@@ -19,9 +19,9 @@ import apidrive.common.wire.EncryptedForm;
  *             empty for the top folder
  */
 public record FilePath(String space, List<String> keys) {
-    static final int MAX_NAMES = 100;
+    public static final int MAX_NAMES = 100;
     /** Of a whole path in UTF-8, without the space and without the slash after a folder. Linux allows as many. */
-    static final int MAX_BYTES = 4_096;
+    public static final int MAX_BYTES = 4_096;
     private static final int MAX_BYTES_OF_CHARACTER = 3;
     private static final Set<String> PUBLIC_SPACES = Set.of("public", "sos", "dtfc");
 

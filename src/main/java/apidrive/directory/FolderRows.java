@@ -17,7 +17,7 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /** Checks and copies folders with everything in them. The calling method owns the transaction. */
-final class FolderRows {
+public final class FolderRows {
     /** Maximum entries per folder copy, so that a small request cannot start a long transaction. */
     private static final int MAX_COPIED = 10_000;
 
@@ -117,7 +117,7 @@ final class FolderRows {
      * Throws MALFORMED if moving or copying a folder to {@code to} would give something in it a path with too many
      * names or bytes. Reads nothing unless the folder's own path gets longer.
      */
-    static void requirePathsFit(Connection connection, int space, long entry, FilePath from, FilePath to)
+    public static void requirePathsFit(Connection connection, int space, long entry, FilePath from, FilePath to)
             throws SQLException {
         if (!to.isFolder() || to.keys().size() <= from.keys().size() && bytes(to) <= bytes(from)) {
             return;

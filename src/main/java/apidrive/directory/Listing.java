@@ -3,11 +3,9 @@ package apidrive.directory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
@@ -154,22 +152,13 @@ public final class Listing {
 
     private static Page<Entry> page(Connection connection, FilePath folder, Caller caller,
             Query query) throws SQLException {
-        FileName.requireCharacters(query.prefix());
+        FolderWalk walk = new FolderWalk(connection, query.prefix(), query.limit(), query.isRecursive(),
+                Optional.empty());
         PathLookup.require(connection, folder, caller);
-        int slash = query.prefix().lastIndexOf('/') + 1;
-        String above = query.prefix().substring(0, slash);
-        FilePath from = FilePath.parse(folder.space(), folder + above);
-        Found found = PathLookup.find(connection, from, caller);
+        Found found = PathLookup.find(connection, walk.start(folder), caller);
         if (!found.exists() || !found.inherited().has(Right.SEE)) {
             return Page.empty();
         }
-        FolderWalk walk = new FolderWalk(connection, found.space(), query.limit(), query.isRecursive());
-        walk.read(found.last(), above, query.prefix().substring(slash), rest(query.after(), above));
-        return walk.page();
-    }
-
-    /** Returns {@code after} relative to the folder {@code above}; empty if it is not in this folder. */
-    private static List<String> rest(String after, String above) {
-        return after.startsWith(above) ? FilePath.parse("", after.substring(above.length())).keys() : List.of();
+        return walk.page(found.space(), found.last(), query.after());
     }
 }

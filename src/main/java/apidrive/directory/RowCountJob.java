@@ -52,7 +52,7 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, 0 FROM directory.content
                  UNION ALL SELECT space, directory.text_bytes(change) FROM directory.change WHERE action <> 'read'
                  UNION ALL SELECT space, octet_length(path) FROM directory.trash
-                 UNION ALL SELECT space, 2 * octet_length(key) FROM directory.place
+                 UNION ALL SELECT space, 2 * octet_length(key) FROM directory.place WHERE since < until
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
                  UNION ALL SELECT space, 0 FROM directory.right
                  UNION ALL SELECT space, COALESCE(octet_length(secret), 0) FROM directory.share

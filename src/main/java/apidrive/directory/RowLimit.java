@@ -1,13 +1,14 @@
 package apidrive.directory;
 
-import apidrive.common.problem.ProblemException;
-import apidrive.directory.right.Caller;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.right.Caller;
 
 /**
  * Refuses changes that add rows to a space whose rows have reached their limit. Thread-safe.
@@ -25,7 +26,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RowLimit {
     private static final long STEP_BYTES = 64 * 1024;
-    private static final int WITH_RESERVE = 2;  // times the limit
     private static final double OTHERS_DELETE = 0.95;  // of the limit; deletions also add to the log
 
     private static final class Meter {
@@ -74,13 +74,16 @@ final class RowLimit {
     }
 
     private static void require(Change change, String space, Action action, RowUsage usage) throws SQLException {
+        if (action == Action.REWIND) {
+            return;  // it must finish; its start has checked the reserve
+        }
         boolean isDeletion = action == Action.TRASH || action == Action.DELETE || action == Action.PURGE;
         usage.requireOwnerFrom(isDeletion ? OTHERS_DELETE : RowUsage.OTHERS_ADD, change.connection(), space,
                 change.caller());
         if (isDeletion && (!change.rows().needsReserve() || change.caller().isAdministrator())) {
             return;
         }
-        if (usage.hasReached(isDeletion || action == Action.RESTORE ? WITH_RESERVE : 1)) {
+        if (usage.hasReached(isDeletion || action == Action.RESTORE ? RowUsage.WITH_RESERVE : 1)) {
             throw RowUsage.exceeded();
         }
     }

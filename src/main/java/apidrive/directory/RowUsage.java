@@ -25,6 +25,8 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
     static final int NAME_COPIES = 3;
     /** The part of the limit of a private space up to which callers other than its owner may add rows. */
     static final double OTHERS_ADD = 0.9;
+    /** The multiple of the limit up to which deletions, restores and rewinds may add rows. */
+    static final int WITH_RESERVE = 2;
     /** The columns that {@link #of} reads, for a query on {@code directory.space LEFT JOIN directory.row_usage}. */
     public static final String COLUMNS = """
             COALESCE(counted + added, 0) AS row_bytes, row_limit,
@@ -52,6 +54,13 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
 
     static RowUsage find(Connection connection, String space) throws SQLException {
         return Sql.first(connection, FIND, RowUsage::of, space).orElseThrow();
+    }
+
+    /** Throws QUOTA_EXCEEDED if a space has twice the rows that its limit allows. */
+    public static void requireReserve(Connection connection, String space) throws SQLException {
+        if (find(connection, space).hasReached(WITH_RESERVE)) {
+            throw exceeded();
+        }
     }
 
     /** Adds to the estimate, and returns the new one. Locks the row of the estimate until the transaction ends. */

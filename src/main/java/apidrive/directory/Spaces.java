@@ -56,7 +56,8 @@ public final class Spaces {
             SELECT entry FROM directory.space JOIN directory.entry USING (space)
              WHERE name = ? AND parent IS NOT NULL LIMIT 1""";
     private static final String DELETE = """
-            WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space)
+            WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space),
+                 steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted))
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
     private static final String ROOM = """
             SELECT quota IS NULL, quota - used - directory.used_outside(account), %s

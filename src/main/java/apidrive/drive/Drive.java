@@ -170,6 +170,11 @@ public final class Drive {
         return services.activity().of(path, caller, before, limit);
     }
 
+    /** Looks back at private spaces, and rewinds their folders. */
+    public PastFiles past() {
+        return new PastFiles(services, caller);
+    }
+
     /** Creates a folder and the missing ones above it; returns false if it existed. */
     public boolean createFolder(FilePath path) {
         return services.directory().createFolder(path, caller);

@@ -15,6 +15,7 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.log.Activity;
 import apidrive.directory.log.AdministratorReads;
 import apidrive.directory.owner.StagedObjects;
+import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.Destination;
 import apidrive.object.owner.OwnerLimits;
@@ -27,7 +28,8 @@ import apidrive.piece.PieceReader;
 /** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
-        OwnerLimits owners, BooleanSupplier isDirectoryUp, AdministratorReads reads, Activity activity) {
+        OwnerLimits owners, BooleanSupplier isDirectoryUp, AdministratorReads reads, Activity activity,
+        Rewinds rewinds) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
                 draft -> directory.put(path, caller, condition, draft));

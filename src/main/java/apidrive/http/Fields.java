@@ -3,7 +3,9 @@ package apidrive.http;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,19 @@ public record Fields(Document document) {
             return UUID.fromString(text);
         } catch (IllegalArgumentException e) {
             throw NOT_FOUND.because("'" + text + "' is not an id");
+        }
+    }
+
+    /** Reads a parameter or header as a time of RFC 3339, whose year has four digits. Throws MALFORMED. */
+    public static Instant time(String name, String text) {
+        String reason = name + " must be a time like 2026-03-01T14:30:00Z (RFC 3339)";
+        if (!text.matches("\\d{4}-.*")) {
+            throw MALFORMED.because(reason);
+        }
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeException e) {
+            throw MALFORMED.because(reason, e);
         }
     }
 

@@ -296,13 +296,13 @@ class DirectoryTest {
 
         runner.inSnapshot(connection -> {
             PathLookup.Found folder = PathLookup.require(connection, file("a/"), CALLER);
-            FolderWalk walk = new FolderWalk(connection, folder.space(), PageLimit.ofAnswer(10_000), false);
+            FolderWalk walk = new FolderWalk(connection, "", PageLimit.ofAnswer(10_000), false, Optional.empty());
             long before = Sql.first(connection, fetched, row -> row.getLong(1)).orElseThrow();
-            walk.read(folder.last(), "", "", List.of());
+            Page<Entry> page = walk.page(folder.space(), folder.last(), "");
             long rows = Sql.first(connection, fetched, row -> row.getLong(1)).orElseThrow() - before;
 
-            assertThat(walk.page().hasMore()).isTrue();
-            return assertThat(rows).isLessThan(walk.page().items().size() + 500L);
+            assertThat(page.hasMore()).isTrue();
+            return assertThat(rows).isLessThan(page.items().size() + 500L);
         });
     }
 

@@ -2,10 +2,6 @@ package apidrive.api.admin;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-
 import apidrive.common.wire.ChunkId;
 
 /** Parses numbers and ids in URLs. JAX-RS could convert them, but it answers 404 instead of 400 for invalid values. */
@@ -26,19 +22,6 @@ public final class QueryParameters {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw MALFORMED.because(name + " is not a whole number", e);
-        }
-    }
-
-    /** Parses the parameter {@code name} as a time of RFC 3339, whose year has four digits. Throws MALFORMED. */
-    public static Instant time(String name, String text) {
-        String reason = name + " must be a time like 2026-03-01T14:30:00Z (RFC 3339)";
-        if (!text.matches("\\d{4}-.*")) {
-            throw MALFORMED.because(reason);
-        }
-        try {
-            return OffsetDateTime.parse(text).toInstant();
-        } catch (DateTimeException e) {
-            throw MALFORMED.because(reason, e);
         }
     }
 

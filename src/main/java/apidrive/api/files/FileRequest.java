@@ -2,6 +2,8 @@ package apidrive.api.files;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +13,11 @@ import java.util.stream.Stream;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.http.Answer;
 import apidrive.http.ContentNegotiation;
+import apidrive.http.Fields;
 import apidrive.http.FileUrl;
 import apidrive.http.KnownParameters;
 import apidrive.http.download.ObjectResponder;
@@ -77,6 +81,17 @@ final class FileRequest {
         } catch (IllegalArgumentException e) {
             throw MALFORMED.because(parameter + " is not a UUID", e);
         }
+    }
+
+    /** Reads a parameter that is a time by RFC 3339, in microseconds as PostgreSQL has it. Throws MALFORMED. */
+    Instant time(String parameter) {
+        // A client that does not encode the plus sign of an offset sends a space.
+        return Fields.time(parameter, text(parameter).replace(' ', '+')).truncatedTo(ChronoUnit.MICROS);
+    }
+
+    /** Reads the parameters of a folder's listing. */
+    Listing.Query listing() {
+        return new Listing.Query(text("prefix"), text("after"), limit(), isSet("recursive"));
     }
 
     /** Where a page ends. Without the parameter {@code limit}, a page of versions has as many as fit. */

@@ -65,8 +65,7 @@ public abstract class FileRoutes implements Handler {
     final Answer list(FileRequest request, Drive drive) {
         // First, so that the thread holds no page while it waits for a connection, and no tag is newer than the page.
         Listing.Folder folder = parts.listing().folder(request.path(), drive.caller());
-        Page<Entry> page = drive.list(request.path(), new Listing.Query(request.text("prefix"), request.text("after"),
-                request.limit(), request.isSet("recursive")));
+        Page<Entry> page = drive.list(request.path(), request.listing());
         return request.answer(FileDocuments
                 .page(page, entry -> FileDocuments.entry(entry.withNewTagUnless(folder.isCurrent())), Entry::path)
                 .with("Rights", folder.rights().texts())

@@ -5,13 +5,16 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
+import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
@@ -24,6 +27,7 @@ import apidrive.directory.log.Slice;
 import apidrive.directory.secret.Secret;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
+import apidrive.drive.PastFiles;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.FileUrl;
@@ -53,7 +57,7 @@ public final class FilesHandler extends FileRoutes {
         Drive drive = parts.drives().of(parts.authenticator().caller(http, Optional.of(secret)), http);
         String shownSecret = drive.caller().account().isEmpty() ? secret : null;
         try {
-            FileRequest request = resolveId(sent, drive);
+            FileRequest request = sent.has("at") ? sent : resolveId(sent, drive);
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
                 case "POST" -> change(request, drive, shownSecret);
@@ -71,6 +75,15 @@ public final class FilesHandler extends FileRoutes {
 
     private Answer get(FileRequest request, Drive drive) {
         FilePath path = request.path();
+        if (request.has("at")) {
+            return getEarlier(request, drive.past());
+        }
+        if (request.has("rewind")) {
+            return RewindRoutes.get(request, drive.past());
+        }
+        if (request.has("chart")) {
+            return RewindRoutes.chart(request, drive.past());
+        }
         if (request.has("trash")) {
             return request.answer(FileDocuments.page(drive.trash(path.space(), request.number("after"),
                     request.limit()), FileDocuments::item, Trash.Item::number));
@@ -96,6 +109,26 @@ public final class FilesHandler extends FileRoutes {
                     .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }
         OpenFile file = drive.open(path, request.version());
+        return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
+    }
+
+    /** Answers with a folder or file as it was at the time {@code at}. */
+    private Answer getEarlier(FileRequest sent, PastFiles past) {
+        Stream.of("zip", "version", "versions", "trash", "activity", "rewind", "chart").filter(sent::has).findAny()
+                .ifPresent(other -> {
+                    throw MALFORMED.because("the parameters at and " + other + " cannot be combined");
+                });
+        Instant moment = sent.time("at");
+        FilePath path = sent.has("id") ? past.path(sent.path(), sent.number("id"), moment) : sent.path();
+        FileRequest request = new FileRequest(sent.http(), path);
+        if (path.isFolder()) {
+            return request.answer(
+                    FileDocuments.page(past.list(path, moment, request.listing()), FileDocuments::entry, Entry::path));
+        }
+        OpenFile file = past.open(path, moment);
+        if (request.isSet("info")) {
+            return request.answer(FileDocuments.info(path, file.version()));
+        }
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
     }
 
@@ -135,7 +168,7 @@ public final class FilesHandler extends FileRoutes {
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
-    /** Moves or copies a file or folder, moves it to the trash, restores it, sets a date, or selects for a zip. */
+    /** Moves or copies a file or folder, moves it to the trash, restores or rewinds it, sets a date, or zips. */
     private Answer change(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         Precondition condition = request.condition();
@@ -167,7 +200,11 @@ public final class FilesHandler extends FileRoutes {
             request.allowOnly("touch");
             return touch(request, drive);
         }
-        throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, touch and zip");
+        if (request.has("rewind")) {
+            return RewindRoutes.start(request, drive.past());
+        }
+        throw MALFORMED.because(
+                "the query needs one of the parameters move, copy, trash, restore, rewind, touch and zip");
     }
 
     private static FilePath restore(FileRequest request, Drive drive) {

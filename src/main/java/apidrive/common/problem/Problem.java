@@ -46,6 +46,7 @@ public enum Problem {
     NAME_TAKEN(409, "The name is in use"),
     NO_MEMBER_PORT(409, "The server has no port for this desktop member"),
     /** A key exists already, is still needed, or is not the one that the request names. */
+    REWIND_RUNNING(409, "Another rewind of this space has not finished"),
     KEY_CONFLICT(409, "The request does not fit the stored keys"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
     TOO_FEW_STORES(409, "Too few stores for this storage policy"),

@@ -38,6 +38,7 @@ public final class HistoryJob implements Job {
     private static final int RESERVE_DIVISOR = 50;  // history gives way when less than 2 % of the drive are free
     /** How long a shortage must last before each cut. Servers report late, and freeing takes time. */
     private static final Duration SHORTAGE_TIME = Duration.ofMinutes(5);
+    /** Leaves out a space during a rewind, whose first steps add to the history that its later ones need. */
     private static final String SPACES = """
             SELECT space, name, (SELECT max(number) FROM (
                        (SELECT number FROM directory.change WHERE change.space = space.space
@@ -46,7 +47,9 @@ public final class HistoryJob implements Job {
                        SELECT max(number) FROM directory.change WHERE change.space = space.space AND position = 0)
                        AS newest),
                    stored - used > %s
-              FROM directory.space WHERE account IS NOT NULL""".formatted(History.BUDGET);
+              FROM directory.space WHERE account IS NOT NULL
+               AND NOT EXISTS (SELECT FROM directory.rewind WHERE rewind.space = space.space AND done < steps)"""
+            .formatted(History.BUDGET);
     private static final String IN_OTHER_STORES = """
             SELECT DISTINCT piece.space FROM directory.piece JOIN directory.store USING (store)
              WHERE store.kind <> 'server'""";

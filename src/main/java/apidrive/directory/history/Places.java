@@ -1,9 +1,11 @@
 package apidrive.directory.history;
 
-import apidrive.common.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Optional;
+
+import apidrive.common.sql.Sql;
 
 /**
  * The earlier places of files and folders in private spaces. A place is a folder and a name in it. Each statement that
@@ -21,16 +23,26 @@ public final class Places {
             SELECT space, entry, parent, key, COALESCE(placed_at, leaving.created_at), now
               FROM leaving JOIN directory.space USING (space), (SELECT ?::timestamptz) AS given (now)
              WHERE account IS NOT NULL AND COALESCE(placed_at, leaving.created_at) < now""";
+    private static final String FIND = """
+            SELECT entry FROM directory.placement
+             WHERE space = ? AND parent = ? AND key = ? AND since <= ? AND until > ? ORDER BY since DESC LIMIT 1""";
     private static final String DELETE_EXPIRED = """
             WITH expired AS (
                 DELETE FROM directory.place USING directory.space
-                 WHERE place.space = space.space AND until <= ?::timestamptz - make_interval(days => history_days)
+                 WHERE place.space = space.space AND since < until
+                   AND until <= ?::timestamptz - make_interval(days => history_days)
                 RETURNING place.space, until)
             UPDATE directory.space SET history_since = GREATEST(history_since, until)
               FROM (SELECT space, max(until) AS until FROM expired GROUP BY space) AS last
              WHERE space.space = last.space""";
 
     private Places() {
+    }
+
+    /** Returns the number of the entry that had this key in this folder at a moment. */
+    public static Optional<Long> find(Connection connection, int space, long folder, String key, Instant moment)
+            throws SQLException {
+        return Sql.first(connection, FIND, row -> row.getLong(1), space, folder, key, moment, moment);
     }
 
     /** Deletes the places that were left before the history of their space begins. */

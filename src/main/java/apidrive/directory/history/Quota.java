@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
@@ -17,7 +18,7 @@ import apidrive.directory.FilePath;
  * the transaction, and holds the lock of the space.
  */
 public final class Quota {
-    /** The placeholder selects the entries at which the walk begins. */
+    /** The placeholder selects the entries at which the walk begins; one may be inside another. */
     private static final String BELOW = """
             WITH RECURSIVE below (space, entry, is_folder) AS (
                 %s
@@ -27,11 +28,12 @@ public final class Quota {
                      WHERE space = below.space AND parent = below.entry ORDER BY key OFFSET 0) AS child
                  WHERE is_folder)
             SELECT COALESCE(sum((SELECT size FROM directory.content WHERE content = counted.content)), 0)
-              FROM below, LATERAL (SELECT content FROM directory.version
-                                    WHERE space = below.space AND entry = below.entry AND retired_at IS NULL
-                                   OFFSET 0) AS counted""";
-    private static final String OF_ENTRY = BELOW.formatted("""
-            SELECT space, ?::bigint, true FROM directory.space
+              FROM (SELECT DISTINCT space, entry FROM below) AS once,
+                   LATERAL (SELECT content FROM directory.version
+                             WHERE space = once.space AND entry = once.entry AND retired_at IS NULL
+                            OFFSET 0) AS counted""";
+    private static final String OF_ENTRIES = BELOW.formatted("""
+            SELECT space, unnest(?::bigint[]), true FROM directory.space
              WHERE space = ? AND quota IS NOT NULL AND account IS NOT NULL""");
     private static final String OF_SPACE = BELOW.formatted("""
             SELECT space, entry, true FROM directory.entry WHERE space = chosen.space AND parent IS NULL AND key = '/'
@@ -93,7 +95,13 @@ public final class Quota {
 
     /** Returns what a file or folder counts outside the trash; 0 unless its space is private and has a quota. */
     public static long usedBy(Connection connection, int space, long entry) throws SQLException {
-        return Sql.first(connection, OF_ENTRY, row -> row.getLong(1), entry, space).orElseThrow();
+        return usedBy(connection, space, List.of(entry));
+    }
+
+    /** Returns what files and folders count together outside the trash; 0 unless the space has a private quota. */
+    public static long usedBy(Connection connection, int space, List<Long> entries) throws SQLException {
+        return Sql.first(connection, OF_ENTRIES, row -> row.getLong(1),
+                Sql.array(connection, "bigint", entries, entry -> entry), space).orElseThrow();
     }
 
     /** Adds to the counters. Call this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED. */
@@ -111,6 +119,11 @@ public final class Quota {
                         + "on the account page, or wait until they have ended");
             }
         }, used, growth.stored(), growth.parts(), space);
+    }
+
+    /** Adds to the counters of a private space, also beyond its quota. Call this last, like {@link #add}. */
+    public static void addUnchecked(Connection connection, String space, Growth growth) throws SQLException {
+        Sql.rows(connection, ADD, row -> row, growth.used(), growth.stored(), growth.parts(), space);
     }
 
     /** The error for a file that does not fit into the quota. */

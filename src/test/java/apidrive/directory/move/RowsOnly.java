@@ -38,27 +38,27 @@ import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 
 /** A directory without a node, so contents are only rows. Ada and Bob have 1,000 bytes. Paths begin with a space. */
-abstract class RowsOnly {
-    static final Audit.Actor ADMIN = new Audit.Actor("test", null);
-    static final Duration WINDOW = Duration.ofDays(2);
+public abstract class RowsOnly {
+    protected static final Audit.Actor ADMIN = new Audit.Actor("test", null);
+    protected static final Duration WINDOW = Duration.ofDays(2);
 
-    final TestDatabase database = TestDatabase.migrated();
-    final Database runner = new Database(database.runner());
-    volatile Duration passed = Duration.ZERO;
-    final Directory directory =
+    protected final TestDatabase database = TestDatabase.migrated();
+    protected final Database runner = new Database(database.runner());
+    protected volatile Duration passed = Duration.ZERO;
+    protected final Directory directory =
             new Directory(runner, () -> NodeId.LOWEST, () -> Instant.now().plus(passed), WINDOW, () -> { });
-    final Listing listing = new Listing(runner);
-    final Trash trash = new Trash(directory, runner);
-    final Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
-    final Caller ada = person("ada");
-    final Caller bob = person("bob");
+    protected final Listing listing = new Listing(runner);
+    protected final Trash trash = new Trash(directory, runner);
+    protected final Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
+    protected final Caller ada = person("ada");
+    protected final Caller bob = person("bob");
 
     @AfterEach
     void close() {
         database.close();
     }
 
-    Caller person(String name) {
+    protected Caller person(String name) {
         UUID account = new Accounts(runner)
                 .create(Accounts.Draft.person(name, Optional.empty(), Optional.empty()), ADMIN).id();
         new Spaces(runner).setQuota(name, Optional.of(1_000L), ADMIN);
@@ -66,7 +66,7 @@ abstract class RowsOnly {
     }
 
     /** Writes a version for each size. Versions of equal size have equal bytes. */
-    void put(Caller caller, String file, long... sizes) {
+    protected void put(Caller caller, String file, long... sizes) {
         for (long size : sizes) {
             ObjectDigests digests = new ObjectDigests("0".repeat(40), "%064x".formatted(size), "0".repeat(128));
             ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
@@ -76,36 +76,36 @@ abstract class RowsOnly {
         }
     }
 
-    void move(Caller caller, String from, String to) {
+    protected void move(Caller caller, String from, String to) {
         directory.move(path(from), path(to), caller, NONE, true);
     }
 
     /** Gives a person all rights. */
-    void share(Caller owner, String path, Caller with) {
+    protected void share(Caller owner, String path, Caller with) {
         Rights rights = path(path).isFolder() ? Rights.ALL : new Rights(Set.of(Right.SEE, Right.READ));
         shares.create(new Shares.Grant(path(path), rights, Optional.empty()),
                 Subjects.account(with.account().orElseThrow()), owner);
     }
 
     /** The sizes of the versions that the caller gets, the current one first. */
-    List<Long> sizes(Caller caller, String file) {
+    protected List<Long> sizes(Caller caller, String file) {
         return listing.versions(path(file), caller, Integer.MAX_VALUE, PageLimit.ofAnswer(100)).items().stream()
                 .map(one -> one.version().object().size()).toList();
     }
 
-    long id(Caller caller, String path) {
+    protected long id(Caller caller, String path) {
         return listing.id(path(path), caller);
     }
 
-    List<Trash.Item> items(Caller owner) {
+    protected List<Trash.Item> items(Caller owner) {
         return trash.items(owner.name(), owner, 0, PageLimit.ofAnswer(100)).items();
     }
 
-    long used(String space) {
+    protected long used(String space) {
         return database.number("SELECT used FROM directory.space WHERE name = '%s'".formatted(space));
     }
 
-    static FilePath path(String path) {
+    protected static FilePath path(String path) {
         return FilePath.parse(path.split("/")[0], path.split("/", 2)[1]);
     }
 }

@@ -24,6 +24,7 @@ import apidrive.directory.log.LoggedChange;
 import apidrive.directory.log.Slice;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -112,6 +113,6 @@ public final class ChangeLogResource {
     }
 
     private static Optional<Instant> time(UriInfo url, String name) {
-        return text(url, name).map(value -> QueryParameters.time(name, value));
+        return text(url, name).map(value -> Fields.time(name, value));
     }
 }

@@ -1,0 +1,165 @@
+package apidrive.directory.rewind;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+
+/**
+ * A folder as it was, compared with the present.
+ *
+ * @param earlier the folder that had the path. If there was none, the present one, provided that it existed elsewhere
+ * @param present the folder that has the path now
+ * @param target  where the earlier folder goes, with the entries that exist along that path
+ */
+record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Found target) {
+    /**
+     * Begins a statement with the {@link #parameters}. Its table {@code difference} has a row for each entry that was
+     * in the folder (with a {@code path}), and for each other entry that is in one of those now (without).
+     *
+     * <ul>
+     * <li>{@code step}: the {@link Step.Kind} that changes its place, and {@code to_parent} and {@code to_key}
+     * <li>{@code now_path}, {@code is_live}: where it is; null if it has been deleted for good
+     * <li>{@code version}: the version that it had, or if {@code is_older} an earlier one; null if there is none
+     * <li>{@code is_reverted}: whether that version differs from the current one
+     * <li>{@code is_shared}: whether a share or link applies where it goes
+     * </ul>
+     *
+     * <p>The planner never runs a FULL JOIN as a nested loop, which would be quadratic with old statistics.
+     */
+    static final String WITH_DIFFERENCE = """
+            WITH RECURSIVE given AS (
+                SELECT ?::integer AS space, ?::timestamptz AS moment, ?::bigint AS earlier, ?::bigint AS present,
+                       ?::bigint[] AS above, ?::bigint AS parent, ?::text COLLATE "C" AS key,
+                       ?::text COLLATE "C" AS path, ?::integer AS names),
+            past (entry, parent, key, path, names, is_shared) AS (
+                SELECT earlier, parent, key, path, names, %1$s FROM given WHERE earlier IS NOT NULL
+                 UNION ALL
+                SELECT child.entry, past.entry, child.key, past.path || child.key, past.names + 1, is_shared OR %2$s
+                  FROM past, given, LATERAL (
+                       SELECT entry, key FROM directory.placement
+                        WHERE space = given.space AND parent = past.entry AND since <= moment AND until > moment
+                        ORDER BY key OFFSET 0) AS child
+                 WHERE right(past.key, 1) = '/' AND past.names <= %4$d),
+            inside AS (
+                SELECT child.entry FROM past, given, LATERAL (
+                       SELECT entry FROM directory.entry
+                        WHERE space = given.space AND parent = past.entry ORDER BY key OFFSET 0) AS child
+                 WHERE right(past.key, 1) = '/'
+                 UNION
+                SELECT present FROM given WHERE present IS NOT NULL),
+            paired AS MATERIALIZED (
+                SELECT either.*, now.* FROM (past FULL JOIN inside USING (entry)) AS either LEFT JOIN LATERAL (
+                       SELECT parent, key, version FROM directory.entry
+                        WHERE space = (SELECT space FROM given) AND entry = either.entry
+                        LIMIT 1) AS now (now_parent, now_key, now_version) ON true),
+            located AS MATERIALIZED (
+                SELECT * FROM paired FULL JOIN (
+                    SELECT now_parent, found.path AS now_folder, is_live
+                      FROM (SELECT DISTINCT now_parent FROM paired) AS folders, given,
+                           directory.locate(space, now_parent) AS found) AS parents USING (now_parent)),
+            difference AS MATERIALIZED (
+                SELECT located.entry, located.path, located.names, now_folder || now_key AS now_path, located.is_live,
+                       right(COALESCE(located.key, now_key), 1) = '/' AS is_folder,
+                       CASE WHEN back.parent IS NOT NULL THEN 'leave'
+                            WHEN located.path IS NULL THEN 'trash'
+                            WHEN now_key IS NULL AND right(located.key, 1) <> '/' THEN NULL
+                            WHEN (located.parent, located.key) IS DISTINCT FROM (now_parent, now_key) THEN 'place'
+                       END AS step,
+                       COALESCE(back.parent, located.parent, now_parent) AS to_parent, now_parent,
+                       COALESCE(back.key, located.key, now_key) AS to_key,
+                       COALESCE(back.path, located.path) AS to_path,
+                       COALESCE(back.is_shared, located.is_shared) AS is_shared,
+                       was.version, was.retired_at <= moment AS is_older,
+                       was.version <> now_version AND (
+                           SELECT count(DISTINCT (media_type, headers, metadata, executable,
+                                                  COALESCE(mtime, extract(epoch FROM stored_at)::numeric),
+                                                  (SELECT sha256 FROM directory.content
+                                                    WHERE space = version.space AND content = version.content))) > 1
+                             FROM directory.version
+                            WHERE space = given.space AND entry = located.entry
+                              AND version IN (was.version, now_version)) AS is_reverted
+                  FROM located CROSS JOIN given
+                  LEFT JOIN LATERAL (SELECT version, retired_at FROM directory.version_at(space, located.entry, moment)
+                                      WHERE located.path IS NOT NULL AND now_version IS NOT NULL) AS was ON true
+                  LEFT JOIN LATERAL (
+                       SELECT old.parent, old.key, there.path || old.key AS path, %3$s AS is_shared
+                         FROM (SELECT parent, key FROM directory.place
+                                WHERE located.path IS NULL AND space = given.space AND entry = located.entry
+                                  AND since <= moment AND until > moment LIMIT 1) AS old,
+                              directory.locate(given.space, old.parent) AS there
+                        WHERE there.is_live AND (present = ANY (there.entries)) IS NOT TRUE
+                          AND NOT EXISTS (SELECT FROM directory.entry
+                                           WHERE space = given.space AND parent = old.parent AND key = old.key
+                                          OFFSET 0)) AS back ON true
+                 WHERE COALESCE(located.key, now_key) <> '/')
+            """.formatted(isShared("ANY (above || earlier)"), isShared("child.entry"), isShared("ANY (there.entries)"),
+            FilePath.MAX_NAMES);
+    /** A query on {@link #WITH_DIFFERENCE} for why the rewind is impossible; see {@link #refusal}. */
+    static final String OBSTACLES = """
+            SELECT 'loop' AS obstacle FROM difference, given WHERE entry = ANY (above)
+             UNION
+            SELECT 'length' FROM difference
+             WHERE to_key <> '' AND (names > %d OR octet_length(rtrim(difference.path, '/')) > %d)"""
+            .formatted(FilePath.MAX_NAMES, FilePath.MAX_BYTES);
+
+    /** Compares the folder that has or had this path. Throws FILE_NOT_FOUND if there is neither. */
+    static Comparison of(Past past, FilePath folder, Caller caller) throws SQLException {
+        Connection connection = past.connection();
+        Found found = PathLookup.find(connection, folder, caller);
+        Optional<Long> present = Optional.of(found).filter(Found::exists).map(Found::last);
+        Optional<Long> earlier = present.isEmpty() ? Optional.of(past.require(folder)) : past.find(folder);
+        Optional<FilePath> oldPath = earlier.isEmpty() ? past.pathOf(found.last()) : Optional.empty();
+        if (oldPath.isEmpty()) {
+            return new Comparison(past, earlier, present, found);
+        }
+        return new Comparison(past, present, present,
+                PathLookup.find(connection, wayBack(past, found, oldPath.get()).orElse(folder), caller));
+    }
+
+    /** The path that the folder gets if it moves back to its old parent and name; empty if that is not possible. */
+    private static Optional<FilePath> wayBack(Past past, Found folder, FilePath oldPath) throws SQLException {
+        long parent = past.require(oldPath.parent());
+        if (EntryRows.find(past.connection(), past.space(), parent, oldPath.key()).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(Location.find(past.connection(), past.top(), List.of(parent)).get(parent))
+                .filter(there -> there.isLive() && !there.entries().contains(folder.last()))
+                .flatMap(there -> there.child(oldPath.key(), folder.last())).map(back -> back.path());
+    }
+
+    /** The values for {@link #WITH_DIFFERENCE}, followed by those for the rest of the statement. */
+    Object[] parameters(Object... more) throws SQLException {
+        FilePath path = target.path();
+        List<Long> above = target.entries().stream().limit(path.keys().size()).toList();
+        boolean hasParent = !path.isTop() && above.size() == path.keys().size();
+        return Stream.concat(Stream.of(past.space(), past.moment(), earlier.orElse(null), present.orElse(null),
+                Sql.array(past.connection(), "bigint", above, entry -> entry),
+                hasParent ? above.get(above.size() - 1) : null, path.isTop() ? "/" : path.key(), path.toString(),
+                path.keys().size()), Stream.of(more)).toArray();
+    }
+
+    /** The error for a row of {@link #OBSTACLES}. */
+    static RuntimeException refusal(String obstacle) {
+        return MALFORMED.because((obstacle.equals("loop") ? "this folder is now inside one that it contained then"
+                : "some paths would become too long, because this folder has moved since")
+                + "; rewind a folder above it");
+    }
+
+    private static String isShared(String entries) {
+        return """
+                EXISTS (SELECT FROM directory.share JOIN directory.right USING (space, entry, subject)
+                         WHERE space = given.space AND entry = %s AND may_see AND (ends_at IS NULL OR ends_at > now())
+                        OFFSET 0)""".formatted(entries);
+    }
+}

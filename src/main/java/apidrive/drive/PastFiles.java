@@ -1,0 +1,65 @@
+package apidrive.drive;
+
+import java.time.Instant;
+import java.util.Optional;
+
+import apidrive.common.sql.Page;
+import apidrive.directory.Entry;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.rewind.Chart;
+import apidrive.directory.rewind.Preview;
+import apidrive.directory.rewind.Rewind;
+import apidrive.directory.rewind.Rewinds;
+import apidrive.directory.right.Caller;
+
+/**
+ * The earlier states of private spaces, for one caller. A path with a moment is the path of that moment. Methods throw
+ * the errors of {@link Rewinds}. Immutable.
+ */
+public final class PastFiles {
+    private final Services services;
+    private final Caller caller;
+
+    PastFiles(Services services, Caller caller) {
+        this.services = services;
+        this.caller = caller;
+    }
+
+    /** Returns one page of a folder as it was, in the order of names. */
+    public Page<Entry> list(FilePath folder, Instant moment, Listing.Query query) {
+        return services.rewinds().list(folder, moment, caller, query);
+    }
+
+    /** Opens the version that a file had. */
+    public OpenFile open(FilePath file, Instant moment) {
+        FileVersion found = services.rewinds().open(file, moment, caller);
+        return new OpenFile(found, services.open(file, found, caller));
+    }
+
+    /** Returns the path that the entry with this {@linkplain Entry#id id} had, at or below {@code within}. */
+    public FilePath path(FilePath within, long id, Instant moment) {
+        return services.rewinds().path(within, id, moment, caller);
+    }
+
+    /** Counts the changes of a folder by the hour, or those of the day that begins at {@code day} by the minute. */
+    public Chart chart(FilePath folder, Optional<Instant> day) {
+        return services.rewinds().chart(folder, day, caller);
+    }
+
+    /** Returns what {@link #rewind} would change. */
+    public Preview preview(FilePath folder, Instant moment, Preview.Query query) {
+        return services.rewinds().preview(folder, moment, caller, query);
+    }
+
+    /** Begins to rewind a folder; see {@link Rewinds#start}. */
+    public Rewind rewind(FilePath folder, Instant moment) {
+        return services.rewinds().start(folder, moment, caller);
+    }
+
+    /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */
+    public Rewind lastRewind(String space) {
+        return services.rewinds().last(space, caller);
+    }
+}

@@ -1,0 +1,177 @@
+package apidrive.directory.rewind;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.REWIND_RUNNING;
+import static apidrive.directory.Precondition.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.common.wire.NodeId;
+import apidrive.directory.Directory;
+import apidrive.directory.Trash;
+import org.junit.jupiter.api.Test;
+
+class RewindTest extends RewindFixture {
+    @Test
+    void brings_back_names_places_and_contents_and_can_be_undone() {
+        List.of("docs/edited", "docs/deleted", "docs/renamed", "docs/sub/moved", "docs/gone/a")
+                .forEach(file -> put(ada, "ada/" + file, 10));
+        Map<String, Long> before = tree();
+        long id = id(ada, "ada/docs/renamed");
+        Instant moment = directory.now();
+        put(ada, "ada/docs/edited", 11, 12);
+        trash.add(path("ada/docs/deleted"), ada, NONE);
+        trash.add(path("ada/docs/gone/"), ada, NONE);
+        move(ada, "ada/docs/renamed", "ada/docs/other");
+        move(ada, "ada/docs/sub/moved", "ada/docs/new/moved");
+        put(ada, "ada/docs/new/file", 13);
+        Map<String, Long> after = tree();
+
+        assertThat(preview("ada/docs/", moment)).containsExactly("move docs/renamed", "move docs/sub/moved",
+                "restore docs/deleted", "restore docs/gone/", "restore docs/gone/a", "revert docs/edited",
+                "trash docs/new/");
+        assertThat(tree()).isEqualTo(after);
+        long contents = database.number("SELECT count(*) FROM directory.content");
+        Rewind rewind = rewind("ada/docs/", moment);
+
+        assertThat(tree()).isEqualTo(before);
+        assertThat(id(ada, "ada/docs/renamed")).isEqualTo(id);
+        assertThat(sizes(ada, "ada/docs/edited")).containsExactly(10L, 12L, 11L, 10L);
+        assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(contents);
+        assertThat(preview("ada/docs/", moment)).isEmpty();
+        rewind("ada/docs/", rewind.undoMoment());
+        assertThat(tree()).isEqualTo(after);
+    }
+
+    @Test
+    void changes_nothing_outside_the_folder_except_what_has_crossed_its_border() {
+        List.of("in/left", "out/entered", "out/edited").forEach(file -> put(ada, "ada/" + file, 10));
+        Instant moment = directory.now();
+        move(ada, "ada/in/left", "ada/out/left");
+        move(ada, "ada/out/entered", "ada/in/entered");
+        put(ada, "ada/out/edited", 11);
+
+        rewind("ada/in/", moment);
+
+        assertThat(tree()).isEqualTo(
+                Map.of("in/", -1L, "in/left", 10L, "out/", -1L, "out/entered", 10L, "out/edited", 11L));
+    }
+
+    @Test
+    void brings_back_a_folder_that_was_deleted_with_its_parent_or_renamed() {
+        put(ada, "ada/a/b/file", 10);
+        put(ada, "ada/old/file", 10);
+        Map<String, Long> before = tree();
+        Instant moment = directory.now();
+        trash.add(path("ada/a/"), ada, NONE);
+        move(ada, "ada/old/", "ada/new/");
+
+        rewind("ada/a/b/", moment);
+
+        assertThat(rewind("ada/new/", moment).newPath()).isEqualTo(path("ada/old/"));
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    @Test
+    void may_exceed_the_quota_and_groups_what_it_moves_to_the_trash() {
+        put(ada, "ada/docs/large", 900);
+        Instant moment = directory.now();
+        put(ada, "ada/docs/large", 1);
+        List.of("ada/docs/a", "ada/docs/b").forEach(file -> put(ada, file, 1));
+        put(ada, "ada/other", 900);
+
+        rewind("ada/docs/", moment);
+
+        assertThat(used("ada")).isEqualTo(1_800);
+        assertThat(items(ada)).hasSize(2).extracting(Trash.Item::group).containsOnly(items(ada).get(0).group());
+    }
+
+    @Test
+    void the_preview_names_what_cannot_come_back_and_what_returns_into_a_share() {
+        put(ada, "ada/shared/secret", 10);
+        put(ada, "ada/destroyed", 10);
+        put(ada, "ada/pruned", 10, 11);
+        Instant moment = directory.now();
+        trash.add(path("ada/shared/secret"), ada, NONE);
+        share(ada, "ada/shared/", bob);
+        directory.delete(path("ada/destroyed"), ada, NONE, false);
+        put(ada, "ada/pruned", 12);
+        directory.deleteVersion(path("ada/pruned"), 2, ada, NONE);
+
+        assertThat(preview("ada/", moment)).containsExactly("lost destroyed", "older pruned", "restore shared/secret",
+                "revert pruned", "shared shared/secret");
+        rewind("ada/", moment);
+        assertThat(tree()).isEqualTo(Map.of("shared/", -1L, "shared/secret", 10L, "pruned", 10L));
+    }
+
+    @Test
+    void ended_shares_stay_ended() {
+        List.of("ada/shared", "ada/other").forEach(file -> put(ada, file, 10));
+        share(ada, "ada/shared", bob);
+        Instant moment = directory.now();
+        move(ada, "ada/shared", "ada/other");
+
+        rewind("ada/", moment);
+
+        assertThat(tree()).containsKeys("shared", "other");
+        assertThatThrownBy(() -> id(bob, "ada/shared")).matches(FILE_NOT_FOUND::matches);
+    }
+
+    @Test
+    void only_the_owner_looks_back_and_only_within_the_history() {
+        put(ada, "ada/docs/a", 10);
+        share(ada, "ada/docs/", bob);
+        Instant moment = directory.now();
+
+        assertThatThrownBy(() -> rewinds.open(path("ada/docs/a"), moment, bob)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> rewinds.start(path("ada/docs/"), moment, bob)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> rewinds.chart(path("ada/docs/"), Optional.empty(), bob)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> rewinds.last("ada", bob)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> rewind("ada/", moment.plus(Duration.ofHours(1)))).matches(MALFORMED::matches);
+        pass(Duration.ofDays(31));
+        assertThatThrownBy(() -> rewind("ada/", moment)).matches(MALFORMED::matches);
+    }
+
+    @Test
+    void the_chart_counts_a_deleted_folder_as_its_files() {
+        List.of("a", "b", "c").forEach(file -> put(ada, "ada/docs/sub/" + file, 10));
+        put(ada, "ada/elsewhere", 10);
+        pass(Duration.ofHours(2));
+        trash.add(path("ada/docs/sub/"), ada, NONE);
+
+        List<Chart.Bar> bars = rewinds.chart(path("ada/docs/"), Optional.empty(), ada).bars();
+
+        assertThat(bars.stream().mapToLong(Chart.Bar::changed).sum()).isEqualTo(3);
+        assertThat(bars.get(bars.size() - 1).deleted()).isEqualTo(3);
+    }
+
+    @Test
+    void the_job_finishes_an_interrupted_rewind_whatever_clients_do_meanwhile() {
+        List.of("a/x", "a/y", "b").forEach(file -> put(ada, "ada/" + file, 10));
+        Instant moment = directory.now();
+        List.of("a/x", "a/y").forEach(file -> put(ada, "ada/" + file, 11));
+        move(ada, "ada/b", "ada/a/c");
+        Directory stopped = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
+            throw new IllegalStateException("the node has died");
+        });
+        assertThatThrownBy(() -> new Rewinds(stopped, runner).start(path("ada/"), moment, ada))
+                .hasMessage("the node has died");
+
+        assertThatThrownBy(() -> rewind("ada/a/", moment)).matches(REWIND_RUNNING::matches);
+        directory.delete(path("ada/a/y"), ada, NONE, false);
+        put(ada, "ada/b", 12);
+
+        assertThat(finish().skipped()).isEqualTo(1);
+        assertThat(tree()).isEqualTo(Map.of("a/", -1L, "a/x", 10L, "b", 10L));
+        assertThat(items(ada)).extracting(Trash.Item::path).containsExactly(path("ada/b"));
+        assertQuotaIsExact(1_000);
+    }
+}
