@@ -3,7 +3,7 @@
 
 import { isFolder, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
-import { send } from '../shared/http.js';
+import { drive, encodePath, send } from '../shared/http.js';
 import { isFragile } from '../shared/names.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
@@ -42,10 +42,10 @@ export const thumbnailUrl = (file, size) => (!isEncrypted(file) && THUMBNAIL_TYP
 
 export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path + name + (asFolder ? '/' : '') });
 
-/** Returns {items, Rights, unreadable}; the last counts the names that cannot be decrypted. */
+/** Returns {items, Rights, Tag, unreadable}; the last counts the names that cannot be decrypted. */
 export async function listFolder(folder) {
   const list = () => allPages(folder, { limit: FOLDER_PAGE });
-  const { Entries, Rights } = await list().catch(async (failure) => {
+  const { Entries, Rights, Tag } = await list().catch(async (failure) => {
     if (!isFragile(folder.Path) || !REFUSALS.includes(failure.status)) {
       throw failure;
     }
@@ -59,7 +59,7 @@ export async function listFolder(folder) {
     Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, Rights });
     rememberId(item);
   }
-  return { items, Rights, unreadable: Entries.length - readable.length };
+  return { items, Rights, Tag, unreadable: Entries.length - readable.length };
 }
 
 /** Returns {entries, unreadable}; the last counts the paths that cannot be decrypted. */
@@ -70,6 +70,10 @@ export async function listTrash(Space) {
 }
 
 export const info = (file) => request('GET', file, { info: true });
+
+/** Resolves with a text that changes with anything in these spaces. */
+export const cursorOf = async (...spaces) => (await Promise.all(spaces
+  .map((space) => send('GET', drive(`changes/${encodePath(space)}`))))).map(({ Cursor }) => Cursor).join();
 
 export const activity = (item, query) => request('GET', item, { activity: true, ...query });
 
@@ -119,12 +123,13 @@ export async function downloadUrl(items) {
   return `${fileUrl(folder, {})}&${Query}`;
 }
 
+/** Returns the first page with the entries of all. Its Tag is thus older than any change that the pages miss. */
 async function allPages(item, query) {
-  let page = await request('GET', item, query);
-  const { Entries } = page;
+  const first = await request('GET', item, query);
+  let page = first;
   while (page.Next !== null) {
     page = await request('GET', item, { ...query, after: page.Next });
-    Entries.push(...page.Entries);
+    first.Entries.push(...page.Entries);
   }
-  return { ...page, Entries };
+  return first;
 }

@@ -37,13 +37,16 @@ export function openDetails(item) {
   draw(item);
 }
 
-/** Shows the new state of the panel's item, or closes the panel if that is not among `items`. */
-export function updateDetails(items) {
+/**
+ * Shows the new state of the panel's item, or closes the panel if that is not among `items`. With `onlyIfChanged`, an
+ * item that is listed as before is not drawn again.
+ */
+export function updateDetails(items, onlyIfChanged) {
   const item = shown && items.find((one) => !one.DeletedAt && isSame(one, shown));
-  if (item) {
-    draw(item);
-  } else {
+  if (!item) {
     closeDetails();
+  } else if (!onlyIfChanged || JSON.stringify(item) !== JSON.stringify(shown)) {
+    draw(item);
   }
 }
 

@@ -1,7 +1,7 @@
 // What surrounds the list: the account's menu, the sidebar, the heading, and the texts for empty views.
 
 import { isFolder } from '../shared/shares.js';
-import { el } from '../shared/dom.js';
+import { el, replaceIfChanged } from '../shared/dom.js';
 import { bytes, plural, sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
 import { faceTile, icon } from '../shared/icons.js';
@@ -18,6 +18,7 @@ import { openMenu } from './menu.js';
 import { grouped, membersOf } from './trash-groups.js';
 
 const byId = (id) => document.getElementById(id);
+const fill = (id, ...children) => replaceIfChanged(byId(id), ...children);
 
 export function setUpFrame(session) {
   const name = session.DisplayName || session.Account;
@@ -56,14 +57,6 @@ export function showFrame(currentView, uploads) {
 function allowSearch(isAllowed) {
   Object.assign(byId('search'), { disabled: !isAllowed,
     placeholder: isAllowed ? 'Search all files' : 'Search is off' });
-}
-
-/** Leaves elements that have not changed in place, so that they keep the focus. */
-function fill(id, ...children) {
-  const next = el('div', {}, ...children);
-  if (next.innerHTML !== byId(id).innerHTML) {
-    byId(id).replaceChildren(...next.childNodes);
-  }
 }
 
 function places({ lockedSpace, folder = lockedSpace && { Space: lockedSpace }, hash, isTrash }) {

@@ -1,6 +1,6 @@
 // The list of a view, with its selection and shortcuts. One row is active: only that row is reached with Tab.
 
-import { el } from '../shared/dom.js';
+import { el, replaceIfChanged } from '../shared/dom.js';
 import { count, plural } from '../shared/format.js';
 import { iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
@@ -61,6 +61,19 @@ export function showUploads(next) {
   }
 }
 
+/** Calls `redraw`, and scrolls so that the row at the top of the screen stays there if rows come or go above it. */
+export function keepScrollPosition(redraw) {
+  const { top, height } = body.getBoundingClientRect();
+  const rowHeight = height / entries.length;
+  const index = Math.floor(-top / rowHeight);
+  const key = entries[index]?.key;
+  const before = scrollY;
+  redraw();
+  if (indexOf(key) >= 0) {
+    scrollTo(0, before + (indexOf(key) - index) * rowHeight);
+  }
+}
+
 /** Gives the focus to the active row, or to the page if there are no rows. */
 export function focusList() {
   const row = activeRow();
@@ -106,7 +119,8 @@ function goTo(index) {
 
 function rowId(entry) {
   return JSON.stringify([view.hash, entry.key,
-    entry.upload ? Boolean(entry.stored) : [entry.ModifiedAt, entry.ETag, view.column.text(entry)]]);
+    entry.upload ? Boolean(entry.stored)
+      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, view.column.text(entry)]]);
 }
 
 function createRow(entry) {
@@ -164,17 +178,19 @@ function select(some, isSelected) {
 function drawBar(selected) {
   const text = selected.length > 0 ? `${count(selected.length)} selected` : '';
   const actions = selected.length > 0 ? actionsFor(selected, view).flat().filter((one) => !one.isMenuOnly) : [];
-  if (bar.contains(document.activeElement)) {
-    focusList();
-  }
+  const hadFocus = bar.contains(document.activeElement);
+  const run = (label) => actionsFor(selectedItems(), view).flat().find((action) => action.label === label).run();
   bar.hidden = selected.length === 0;
-  bar.replaceChildren(el('p', {}, text), el('div', {}, actions.map((action) => el('button',
-    { type: 'button', class: 'button quiet', title: action.label, click: action.run },
+  const isChanged = replaceIfChanged(bar, el('p', {}, text), el('div', {}, actions.map((action) => el('button',
+    { type: 'button', class: 'button quiet', title: action.label, click: () => run(action.label) },
     icon(action.icon), el('span', {}, action.label)))),
   iconButton('remove', 'Clear', 'selection', () => selectAll(false)));
+  if (hadFocus && isChanged) {
+    focusList();
+  }
   Object.assign(columns.querySelector('input'), { checked: !bar.hidden && selected.length === items.length,
     indeterminate: !bar.hidden && selected.length < items.length });
-  document.getElementById('spoken').textContent = text;
+  replaceIfChanged(document.getElementById('spoken'), text);
 }
 
 body.addEventListener('focusin', (event) => activate(rowIndexOf(event)));

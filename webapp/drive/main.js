@@ -1,4 +1,4 @@
-// The Files page. It shows the view that the address names, and loads it again after each change.
+// The Files page. It shows the view that the address names, and loads it again after each change, here or elsewhere.
 
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
@@ -11,8 +11,11 @@ import { undoLast } from '../shared/toast.js';
 import { account, isSame, loadAccount, may } from './account.js';
 import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js';
 import { closeDetails, updateDetails } from './details.js';
+import { follow } from './follow.js';
 import { setUpFrame, showFrame } from './frame.js';
-import { focusList, reveal, runShortcut, selectAll, selectKey, showList, showUploads } from './list.js';
+import {
+  focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKey, showList, showUploads,
+} from './list.js';
 import { closeFile, openFile } from './open-file.js';
 import { focusSearch, showSearchText } from './search.js';
 import { createUploads } from './uploads.js';
@@ -33,13 +36,14 @@ const main = document.getElementById('main');
 const scrollPositions = new Map();
 const justStored = new Set(); // uploaded files that the view does not list yet
 let view = null;
+let knownItems = []; // without the changes that came by themselves, which an upload must not replace unnoticed
 let latestLoad = 0;
 let isReloading = false;
 
 const uploads = createUploads({
   tray: document.getElementById('tray'),
   currentFolder: () => (view?.folder && may('add', view.folder) ? { ...view.folder, Title: view.title } : null),
-  knownTag: (Space, Path) => view.items.find((item) => isSame(item, { Space, Path }))?.ETag,
+  knownTag: (Space, Path) => knownItems.find((item) => isSame(item, { Space, Path }))?.ETag,
   onChange: () => showUploads(uploadRows()),
   onStored: showStored,
 });
@@ -73,25 +77,46 @@ async function load() {
   const { hash, names } = currentAddress();
   const storedBefore = [...justStored];
   main.ariaBusy = 'true';
-  const accountLoaded = loadAccount();
-  const [next] = await Promise.all([loadView(names, accountLoaded), accountLoaded])
-    .catch(async (failure) => [await viewAfter(failure, hash)]);
+  const next = await fetchView(names).catch((failure) => viewAfter(failure, hash));
   if (number === latestLoad) {
     storedBefore.forEach((file) => justStored.delete(file));
+    knownItems = next.items;
     show({ ...next, hash });
     main.ariaBusy = null;
     document.documentElement.dataset.ready = '';
   }
 }
 
-function show(next) {
+async function fetchView(names) {
+  const accountLoaded = loadAccount();
+  const [next] = await Promise.all([loadView(names, accountLoaded), accountLoaded]);
+  return next;
+}
+
+/** Shows what has changed elsewhere, without disturbing the user. Gives way to any call of `load`. */
+async function refresh() {
+  const number = latestLoad;
+  const { hash, names } = currentAddress();
+  if (main.ariaBusy || !await view.isStale?.().catch(isGone)) {
+    return;
+  }
+  const next = await fetchView(names)
+    .catch((failure) => (isGone(failure) ? viewAfter(failure, hash) : Promise.reject(failure)));
+  if (number === latestLoad) {
+    keepScrollPosition(() => show({ ...next, hash }, { isRefresh: true }));
+  }
+}
+
+const isGone = (failure) => failure.status === 403 || failure.status === 404;
+
+function show(next, { isRefresh = false } = {}) {
   const previous = view;
   scrollPositions.set(previous?.hash, scrollY);
   view = next;
   showFrame(() => view, uploads);
-  updateDetails(view.items);
+  updateDetails(view.items, isRefresh);
   showList(view, uploadRows());
-  if (previous && document.activeElement === document.body) {
+  if (previous && !isRefresh && document.activeElement === document.body) {
     focusList();
   }
   if (view.hash !== previous?.hash || (previous.lockedSpace && !view.lockedSpace)) {
@@ -116,7 +141,7 @@ async function viewAfter(failure, hash) {
   if (failure.status === 401 && (await loadSession().catch(() => null))?.Account === null) {
     goToSignIn();
   }
-  if (failure.status === 403 || failure.status === 404) {
+  if (isGone(failure)) {
     return { ...blank, title: 'Not found', nextStep: el('a', { class: 'button primary', href: '#' }, 'Go to my files'),
       empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'] };
   }
@@ -169,6 +194,7 @@ function start(session) {
   });
   showSearchText(currentAddress());
   load();
+  follow(refresh);
 }
 
 /** The card takes the place of the page's frame, so the page is loaded anew once the server answers. */

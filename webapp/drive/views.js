@@ -1,6 +1,7 @@
 // Loads what an address shows. A view has a `title`, its `items`, a `column` that says more about each item, and the
 // icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself. If it
-// `isOrdered`, its items cannot be sorted in another way.
+// `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
+// changed on the server.
 
 import { isFolder, subjectOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
@@ -8,7 +9,7 @@ import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
 import { HISTORY_CUT } from '../shared/usage.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
-import { info, listFolder, listTrash, rememberId } from './api.js';
+import { cursorOf, info, listFolder, listTrash, rememberId } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { lockedView } from './locked.js';
 import { recent } from './recent.js';
@@ -65,6 +66,7 @@ async function files(accountLoaded, [space, ...names]) {
   }
   folder.Rights = listing.value?.Rights;
   return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
+    isStale: listing.value?.Tag && (async () => (await info(folder)).Tag !== listing.value.Tag),
     column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: isEncrypted(folder)
       ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing.value.unreadable)}`
       : audienceOf(folder) };
@@ -135,6 +137,7 @@ async function trash(accountLoaded, [name, group]) {
   if (locked) {
     return { ...locked, title: 'Trash', isTrash: true, space };
   }
+  const cursor = await cursorOf(space);
   const { entries, unreadable } = await listTrash(space);
   const { HistoryDays = 30, HistoryCutAt } = account.spaces.find(({ Name }) => Name === space) ?? {};
   const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
@@ -145,7 +148,7 @@ async function trash(accountLoaded, [name, group]) {
     + aboutUnreadable(unreadable);
   const items = entries.filter((entry) => !group || entry.Group === group).map((entry) => ({ ...entry,
     key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry), ModifiedAt: entry.DeletedAt }));
-  const view = { isTrash: true, space, column: WAS_IN, about };
+  const view = { isTrash: true, space, column: WAS_IN, about, isStale: async () => await cursorOf(space) !== cursor };
   return group
     ? { ...view, title: 'Removed together', group, items,
       empty: ['delete', 'Nothing is left', 'Go back to the trash.'] }

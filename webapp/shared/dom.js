@@ -12,6 +12,16 @@ export function svg(tag, attributes = {}, ...children) {
   return fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 }
 
+/** Replaces the children, and returns true, unless they would look the same. Elements that stay keep the focus. */
+export function replaceIfChanged(element, ...children) {
+  const next = el('div', {}, ...children);
+  const isChanged = next.innerHTML !== element.innerHTML;
+  if (isChanged) {
+    element.replaceChildren(...next.childNodes);
+  }
+  return isChanged;
+}
+
 function fill(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') {

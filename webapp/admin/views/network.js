@@ -3,7 +3,8 @@
 import * as api from '../api.js';
 import { card, el, onAction } from '../dom.js';
 import { morphChildren } from '../morph.js';
-import { poll, pollStatus } from '../poll.js';
+import { poll } from '../../shared/poll.js';
+import { pollStatus } from '../poll-status.js';
 import { plural } from '../format.js';
 import { copiesCard, copiesUnknown } from './network/copies.js';
 import { addServer, forget } from './network/dialogs.js';

@@ -5,7 +5,7 @@ import * as api from '../api.js';
 import { isStorageServer, lacksDirectory, withCommands } from '../directory.js';
 import { el } from '../dom.js';
 import { morphChildren } from '../morph.js';
-import { poll } from '../poll.js';
+import { poll } from '../../shared/poll.js';
 import { bytes, plural } from '../format.js';
 import { recentFailover } from './network/directory.js';
 import { fetchServers } from './network/members.js';

@@ -370,6 +370,24 @@ class DrivePageIT extends PageFixture {
         browser.await("the same place in the list", () -> names().contains("79"));
     }
 
+    @Test
+    void a_received_folder_follows_changes_and_keeps_the_selection_and_the_focus() {
+        String shared = TestFiles.FILES + "jonas/Live/";
+        jonas.write(shared + "b.txt", "stays");
+        jonas.write(shared + "c.txt", "goes");
+        share(jonas, "jonas/Live/", "With", "mara", "Rights", List.of("read"));
+        browser.open(node.uri("/drive/#files/jonas/Live/"));
+        browser.click("Select: b.txt");
+        browser.driver.executeScript("document.querySelector('#selection button').focus()");
+
+        jonas.write(shared + "a.txt", "comes");
+        jonas.ok("POST", shared + "c.txt?trash");
+
+        awaitNames("a.txt", "b.txt");
+        assertThat(browser.find("[aria-label='Select: b.txt']").isSelected()).isTrue();
+        assertThat(browser.driver.switchTo().activeElement().getText()).isEqualTo("Download");
+    }
+
     private static void signIn() {
         browser.type("name", "mara", Keys.TAB, PASSWORD, Keys.ENTER);
     }

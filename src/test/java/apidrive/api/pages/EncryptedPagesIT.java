@@ -135,6 +135,8 @@ class EncryptedPagesIT extends PageFixture {
         administrator.status("PUT", "/api/admin/accounts/family/members/lea");
         browser.driver.get(node.uri("/drive/#files/family/").toString());
         browser.awaitText("This folder is empty");
+        // A hidden page does not follow changes, and so does not notice the encryption.
+        browser.driver.executeScript("Object.defineProperty(document, 'hidden', {value: true})");
         jonas.ok(jonas.encryption(PASSWORD, "start", "drive:@family/"));
         jonas.ok("mkdir", "drive:@family/Holidays");
         browser.choose("#upload-files", Files.writeString(folder.resolve("secret-stale.txt"), "secret-text"));
