@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -160,6 +161,23 @@ class ResetProtocolsTest {
             assertThat(answer.length()).isLessThan(LARGE);
             assertThat(answer).contains("your access has ended");
         }
+    }
+
+    @Test
+    void the_running_exports_of_an_administrator_end() throws IOException {
+        TestClient thief = invite(admin, "eve");
+        admin.ok("PUT", "/api/admin/accounts/eve", "IsAdministrator", true);
+        String token = "Authorization: Bearer " + credential(thief, "token") + "\r\n";
+        node.directory().execute("""
+                INSERT INTO directory.change (space, position, at, actor, client, action, path)
+                SELECT -1, line, now(), 'eve', '::1', 'delete', string_agg(md5(line || ' ' || part), '')
+                  FROM generate_series(1, 4096) AS line, generate_series(1, 128) AS part GROUP BY line""");
+        List<Socket> exports = List.of(begin("/api/admin/changes.csv", token),
+                begin("/api/admin/backup/snapshot", token));
+
+        reset("eve");
+
+        assertThat(exports).allSatisfy(export -> assertThat(finish(export)).isLessThan(LARGE / 2));
     }
 
     /** For each way, a step that prepares a request; the request returns its status. */

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.api.files.FileDocuments;
 import apidrive.common.wire.Document;
@@ -17,6 +18,7 @@ import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
+import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -53,11 +55,12 @@ public final class AccountAdminResource {
     @GET
     @Path("accounts")
     public StreamingOutput list(@Context HttpServletRequest request) {
-        return DocumentWriter.stream(accounts.all().map(account -> new Document().with("Name", account.name())
+        Stream<Document> all = accounts.all().map(account -> new Document().with("Name", account.name())
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())
                 .with("IsAdministrator", account.isAdministrator()).with("IsDisabled", account.isDisabled())
                 .with("HasPassword", account.hasPassword()).with("Members", account.members())
-                .with("CreatedAt", account.createdAt())), request);
+                .with("CreatedAt", account.createdAt()));
+        return out -> DocumentWriter.stream(all, request).write(new AdministratorAnswer(out, request));
     }
 
     /** Creates a group, or an account and its invitation. Changes the {@code Policy} in the same transaction. */

@@ -20,6 +20,7 @@ import apidrive.drive.backup.SegmentReader;
 import apidrive.drive.backup.Snapshot;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
+import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -77,7 +78,7 @@ public final class BackupResource {
     @Produces("application/zip")
     public StreamingOutput snapshot(@Context HttpServletRequest request) {
         audit.add(AccessFilter.actor(request), "backup", "network", Audit.DONE);
-        return out -> Snapshot.write(directory, masterKey.get(), out);
+        return out -> Snapshot.write(directory, masterKey.get(), new AdministratorAnswer(out, request));
     }
 
     /** Returns a {@link apidrive.drive.backup.Segment} of the item whose line of the catalog is the body. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import apidrive.directory.log.Slice;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Fields;
+import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -69,11 +71,12 @@ public final class ChangeLogResource {
         return Answer.of(200).with("Content-Type", "text/csv" + Answer.CHARSET)
                 .with("Content-Disposition", Disposition.of(true, Optional.of("changes.csv")))
                 .body(out -> AbortedResponseFilter.guard(request, "export of the log",
-                        () -> write(filter, first, new BufferedWriter(new OutputStreamWriter(out, UTF_8)))))
+                        () -> write(filter, first, new AdministratorAnswer(out, request))))
                 .toResponse();
     }
 
-    private void write(LogSearch.Filter filter, Slice<LogSearch.Match> first, Writer out) throws IOException {
+    private void write(LogSearch.Filter filter, Slice<LogSearch.Match> first, OutputStream bytes) throws IOException {
+        Writer out = new BufferedWriter(new OutputStreamWriter(bytes, UTF_8));
         out.write('\uFEFF' + line(COLUMNS));  // without the byte order mark, Excel does not read UTF-8
         for (Slice<LogSearch.Match> slice = first; ; slice = log.find(filter, slice.next(), PageLimit.STREAMED)) {
             for (LogSearch.Match match : slice.items()) {
