@@ -1,13 +1,13 @@
 package apidrive.directory;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.Places;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Right;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
 
 /**
  * Restores the contents of a deleted folder into the folder that has its path by now. That folder keeps its id and
@@ -53,7 +53,10 @@ final class FolderMerge {
         return Sql.first(connection, CONFLICT, row -> true, present.last(), present.space(), deleted).isEmpty();
     }
 
-    /** Moves everything in {@code deleted} to {@code present}, and deletes the empty folders that are left. */
+    /**
+     * Moves everything in {@code deleted} to {@code present}, and deletes the empty folders that are left. Each merged
+     * subfolder gets a row in the log too, because its recipients do not see the row of a folder above it.
+     */
     static void run(Change change, long deleted, Found present) throws SQLException {
         Connection connection = change.connection();
         int space = present.space();
@@ -62,6 +65,7 @@ final class FolderMerge {
         int moved = Sql.run(connection, MOVE_CHILDREN, space, deleted, present.last(), change.now(), present.last(),
                 change.now(), space);
         change.rows().add(present.path().isPublic() ? 0 : moved + 1);  // their earlier places
+        change.log(Action.RESTORE, EntryPath.of(present));
         for (Child child : Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getString(2)), space,
                 deleted)) {
             run(change, child.entry(), change.folder(present.path().child(child.key())));

@@ -79,8 +79,8 @@ public final class Trash {
     public record Restored(int restored, int taken, boolean isComplete) {
     }
 
-    /** The items that one transaction has tried, and how many of them it has restored. */
-    private record Batch(List<Item> items, int restored) {
+    /** The items that one transaction has tried, how many of them it has restored, and whether the group has more. */
+    private record Batch(List<Item> items, int restored, boolean hasMore) {
     }
 
     private final Directory directory;
@@ -173,7 +173,7 @@ public final class Trash {
             if (tried == 0) {
                 throw FILE_NOT_FOUND.because("the trash has no such group with items that you may restore there");
             }
-            if (batch.items().size() < BATCH) {
+            if (!batch.hasMore()) {
                 return new Restored(restored, tried - restored, true);
             }
             last = Optional.of(batch.items().get(BATCH - 1));
@@ -186,16 +186,17 @@ public final class Trash {
         Connection connection = change.connection();
         Caller caller = change.caller();
         Found top = PathLookup.find(connection, FilePath.parse(folder.space(), ""), caller);
-        List<Item> items = Sql.rows(connection, OF_GROUP, row -> item(folder.space(), row), top.space(), change.now(),
+        List<Item> found = Sql.rows(connection, OF_GROUP, row -> item(folder.space(), row), top.space(), change.now(),
                 top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
                 caller.subjects(connection), group, folder.toString(),
                 after.map(item -> FolderRows.bytes(item.path())).orElse(-1),
-                after.map(item -> -item.number()).orElse(0L), BATCH);
+                after.map(item -> -item.number()).orElse(0L), BATCH + 1);
+        List<Item> items = found.subList(0, Math.min(found.size(), BATCH));
         int restored = 0;
         for (Item item : items) {
             restored += restoreUnlessTaken(change, item) ? 1 : 0;
         }
-        return new Batch(items, restored);
+        return new Batch(items, restored, found.size() > BATCH);
     }
 
     private static boolean restoreUnlessTaken(Change change, Item item) throws SQLException {
@@ -210,7 +211,6 @@ public final class Trash {
         }
         remove(change, present.space(), item.number());
         FolderMerge.run(change, item.number(), present);
-        change.log(Action.RESTORE, EntryPath.of(present));
         return true;
     }
 

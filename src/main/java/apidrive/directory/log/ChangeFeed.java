@@ -81,10 +81,10 @@ public final class ChangeFeed {
      * and CURSOR_OF_OTHER_FILES.
      */
     public Batch read(String space, Caller caller, Optional<Cursor> after, PageLimit limit) {
+        database.inSnapshot(connection -> visibleLog(connection, space, caller));  // strangers fold nothing
         boolean isCurrent = Fold.catchUp(database, space);
         return database.inSnapshot(connection -> {
-            VisibleLog log = VisibleLog.of(connection, space, caller)
-                    .orElseThrow(() -> FILE_NOT_FOUND.because("there is no space '" + space + "'"));
+            VisibleLog log = visibleLog(connection, space, caller);
             long head = Sql.first(connection, HEAD, row -> row.getLong(1), log.space()).orElseThrow();
             Cursor newest = new Cursor(head, hash(log.scope(connection)),
                     hash(Sql.first(connection, EPOCH, row -> row.getString(1)).orElse("")),
@@ -107,6 +107,11 @@ public final class ChangeFeed {
     public boolean isChanged(Batch idle) {
         return database.inSnapshot(connection -> Sql.first(connection, IS_CHANGED, row -> row.getBoolean(1),
                 idle.space(), idle.cursor().position(), idle.space()).orElseThrow());
+    }
+
+    private static VisibleLog visibleLog(Connection connection, String space, Caller caller) throws SQLException {
+        return VisibleLog.of(connection, space, caller)
+                .orElseThrow(() -> FILE_NOT_FOUND.because("there is no space '" + space + "'"));
     }
 
     /** Checks that the log still has the cursor's row, and all that follow it up to {@code end}. */

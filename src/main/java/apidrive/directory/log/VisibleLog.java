@@ -36,6 +36,9 @@ public final class VisibleLog {
              WHERE subject = ANY (?) AND space = ? AND may_see AND (ends_at IS NULL OR ends_at > now())""";
     private static final String EACH_START =
             "SELECT key::bigint, extract(epoch FROM value::timestamptz) FROM jsonb_each_text(?::jsonb)";
+    private static final String LAST_MOVE = """
+            SELECT concat(' ', extract(epoch FROM max(placed_at))) FROM directory.entry
+             WHERE space = ? AND entry = ANY (?)""";
     /** Whether the caller may see the path {@code %1$s}, along which the entries {@code %2$s} were. */
     private static final String SEES = """
             (limit_entry IS NULL OR limit_entry = ANY (%2$s) AND starts_with(%1$s, limit_path))
@@ -105,11 +108,16 @@ public final class VisibleLog {
 
     /**
      * Returns a text that differs when the caller sees other files or paths than before, for a reason that its part of
-     * the log may not show: a share has begun or ended, or a folder above it was moved or deleted.
+     * the log may not show: a share has begun or ended, a folder above it was moved or deleted, or the folder of a
+     * limited credential was elsewhere for a while.
      */
     String scope(Connection connection) throws SQLException {
-        StringBuilder scope = new StringBuilder(
-                space() + " " + caller.limit().folder().map(CredentialLimit.Folder::entry).orElse(0L));
+        StringBuilder scope = new StringBuilder().append(space());
+        if (caller.limit().path().isPresent()) {
+            List<Long> entries = PathLookup.find(connection, caller.limit().path().get(), caller).entries();
+            scope.append(entries).append(Sql.first(connection, LAST_MOVE, row -> row.getString(1), space(),
+                    connection.createArrayOf("bigint", entries.toArray())).orElseThrow());
+        }
         if (starts.isPresent()) {
             Map<Long, String> since = new TreeMap<>();
             Sql.each(connection, EACH_START, row -> since.put(row.getLong(1), row.getString(2)), starts.get());

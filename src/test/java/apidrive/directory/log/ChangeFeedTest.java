@@ -3,21 +3,21 @@ package apidrive.directory.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import apidrive.common.problem.Problem;
+import apidrive.common.sql.PageLimit;
+import apidrive.directory.Precondition;
+import apidrive.directory.Trash;
+import apidrive.directory.log.ChangeFeed.Batch;
+import apidrive.directory.log.ChangeFeed.Cursor;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.testing.TestDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-
-import apidrive.common.problem.Problem;
-import apidrive.common.sql.PageLimit;
-import apidrive.directory.log.ChangeFeed.Batch;
-import apidrive.directory.log.ChangeFeed.Cursor;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.Right;
-import apidrive.testing.TestDatabase;
-
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -106,6 +106,46 @@ class ChangeFeedTest {
         Cursor ofTwo = newest(space.guest);
         space.move("top/", "moved/");
         assertRefused(space.guest, ofTwo, Problem.CURSOR_OF_OTHER_FILES);
+    }
+
+    @Test
+    void a_recipient_learns_that_a_restored_folder_was_merged_into_its_share() {
+        Trash trash = new Trash(space.directory, space.runner);
+        space.put("top/shared/old", 1);
+        trash.add(space.path("top/"), space.owner, Precondition.NONE);
+        space.put("top/shared/new", 1);
+        space.share("top/shared/", Right.READ);
+        Cursor cursor = newest(space.guest);
+
+        String name = space.owner.name();
+        trash.restore(name, trash.items(name, space.owner, 0, PageLimit.ofAnswer(1)).items().get(0).number(),
+                space.owner);
+
+        assertThat(LogFixture.texts(read(space.guest, cursor).changes())).containsExactly("restore top/shared/");
+    }
+
+    @Test
+    void a_limited_credential_starts_over_after_its_folder_was_away() {
+        space.put("top/own/a", 1);
+        Caller limited = space.limitedTo("top/own/");
+        Cursor cursor = newest(limited);
+        space.put("top/other", 1);
+        assertThat(read(limited, cursor).isIdle()).isTrue();
+
+        space.move("top/", "away/");
+        space.put("away/own/unseen", 1);
+        space.move("away/", "top/");
+
+        assertRefused(limited, cursor, Problem.CURSOR_OF_OTHER_FILES);
+    }
+
+    @Test
+    void a_caller_without_rights_cannot_make_the_space_fold() {
+        space.put("unfolded", 1);
+
+        assertRefused(space.guest, null, Problem.FILE_NOT_FOUND);
+
+        assertThat(DATABASE.number("SELECT position FROM directory.change WHERE path = 'unfolded'")).isZero();
     }
 
     private Cursor newest(Caller caller) {

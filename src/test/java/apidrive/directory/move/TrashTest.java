@@ -57,6 +57,23 @@ class TrashTest extends RowsOnly {
     }
 
     @Test
+    void a_group_that_ends_at_the_limit_of_one_call_is_complete() {
+        put(ada, "ada/first", 1);
+        trash.add(path("ada/first"), ada, NONE);
+        database.execute("""
+                WITH folder AS (
+                    INSERT INTO directory.entry (space, parent, key, stored_at)
+                    SELECT space, parent, 'empty' || step || '/', now()
+                      FROM directory.trash JOIN directory.entry USING (space, entry), generate_series(2, 1000) AS step
+                    RETURNING entry, key)
+                INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, group_id)
+                SELECT space, folder.entry, key, deleted_at, ends_at, group_id FROM folder, directory.trash""");
+
+        assertThat(trash.restoreGroup(path("ada/"), items(ada).get(0).group(), ada))
+                .isEqualTo(new Trash.Restored(1_000, 0, true));
+    }
+
+    @Test
     void a_folder_is_restored_after_a_file_that_was_in_it() {
         put(ada, "ada/trip/day/a", 1);
         put(ada, "ada/trip/day/b", 2, 3);
