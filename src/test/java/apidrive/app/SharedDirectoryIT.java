@@ -9,6 +9,10 @@ import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import apidrive.common.wire.Chunk;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,10 +25,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-
-import apidrive.common.wire.Chunk;
-import apidrive.testing.Reply;
-import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +58,18 @@ class SharedDirectoryIT {
     @AfterAll
     static void stop() {
         network.close();
+    }
+
+    @Test
+    void a_client_that_waits_at_one_node_gets_a_change_made_at_another() {
+        String feed = "/api/drive/changes/public";
+        String wait = feed + "?wait=30&cursor=" + TestClient.of(first).get(feed).one("Cursor");
+        CompletableFuture<Reply> waiting = TestFiles.waitForChange(TestClient.of(second), wait);
+
+        TestClient.of(third).put(PATH + "awaited", "x", SECRET).is(201);
+
+        assertThat(waiting.join().all("Changes.Path")).containsExactly("awaited");
+        TestClient.of(third).delete(PATH + "awaited", SECRET).is(204);
     }
 
     @Test

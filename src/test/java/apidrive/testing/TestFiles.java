@@ -1,13 +1,17 @@
 package apidrive.testing;
 
+import static org.awaitility.Awaitility.await;
+
+import apidrive.api.files.ChangesHandler;
+import apidrive.common.wire.Document;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-
-import apidrive.common.wire.Document;
 
 /** Makes bytes, stores them and shares them through the native API. */
 public final class TestFiles {
@@ -48,5 +52,13 @@ public final class TestFiles {
             out.write(bytes);
         }
         return packed.toByteArray();
+    }
+
+    /** Sends a request to the change feed of a node in this process, and returns when the request waits there. */
+    public static CompletableFuture<Reply> waitForChange(TestClient client, String url) {
+        CompletableFuture<Reply> reply = CompletableFuture.supplyAsync(() -> client.get(url));
+        await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream).anyMatch(frame ->
+                frame.getClassName().equals(ChangesHandler.class.getName()) && frame.getMethodName().equals("pause")));
+        return reply;
     }
 }

@@ -12,10 +12,13 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.RequestScope;
+import apidrive.http.Shutdown;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -51,11 +54,12 @@ public final class HistoryResource {
     @GET
     @Path("events")
     @Produces(MediaType.SERVER_SENT_EVENTS)
-    public Response events() {
+    public Response events(@Context HttpServletRequest request) {
         RequestScope.hold(streams);
+        Shutdown shutdown = new Shutdown(request.getServletContext());
         StreamingOutput stream = out -> {
             try {
-                send(out);
+                send(out, shutdown);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException e) {
@@ -72,11 +76,11 @@ public final class HistoryResource {
         return Response.ok().type(MediaType.SERVER_SENT_EVENTS).header(UNBUFFERED, "no").build();
     }
 
-    private void send(OutputStream out) throws IOException, InterruptedException {
+    private void send(OutputStream out, Shutdown shutdown) throws IOException, InterruptedException {
         long end = System.nanoTime() + MAX_DURATION.toNanos();
         Instant seen = Instant.EPOCH;
         write(out, "retry: 2000\n\n");
-        while (System.nanoTime() < end && !history.isClosed()) {
+        while (System.nanoTime() < end && !history.isClosed() && !shutdown.hasBegun()) {
             Optional<MetricHistory.Sample> next = history.await(seen, HEARTBEAT);
             if (next.isPresent()) {
                 seen = next.get().at();

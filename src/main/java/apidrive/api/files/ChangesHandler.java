@@ -19,6 +19,7 @@ import apidrive.directory.log.LoggedChange;
 import apidrive.directory.right.Caller;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
+import apidrive.http.Shutdown;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Handler;
 import com.google.common.primitives.Ints;
@@ -69,9 +70,10 @@ public final class ChangesHandler implements Handler {
 
     private Batch await(FileRequest request, Batch idle, Duration wait) {
         Client.current().ifPresent(Client::endTurn);
+        Shutdown shutdown = new Shutdown(request.http().getServletContext());
         long start = System.nanoTime();
         Batch batch = idle;
-        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos()
+        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos() && !shutdown.hasBegun()
                 && Client.current().filter(Client::isGone).isEmpty()) {
             pause();
             if (feed.isChanged(batch)) {

@@ -47,6 +47,7 @@ final class JettyServer {
 
     private final ConnectionMemory memory = new ConnectionMemory();
     private final Server server;
+    private final WebAppContext webapp = new WebAppContext();
     private final ServerConnector connector;
     private final String host;
 
@@ -70,7 +71,6 @@ final class JettyServer {
         http.setUriCompliance(ANY_FILE_NAME);
         this.connector = addConnector(port, http);
         extraPorts.forEach(other -> addConnector(other, http));
-        WebAppContext webapp = new WebAppContext();
         webapp.setContextPath("/");
         webapp.setWar(war.toString());
         webapp.setTempDirectory(Files.createDirectory(folder.resolve("webapp")).toFile());
@@ -120,6 +120,7 @@ final class JettyServer {
     }
 
     private void stop() {
+        webapp.setAttribute("apidrive.stopping", true);  // see Shutdown.ATTRIBUTE
         try {
             server.stop();
         } catch (Exception e) {

@@ -6,18 +6,21 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
-
+import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** What people and administrators read in the log of changes. Each test has a folder of its own. */
 class ActivityTest {
@@ -64,6 +67,22 @@ class ActivityTest {
 
         assertThat(reads("ways/")).containsExactly("ways/dav", "ways/copy", "ways/picture", "ways/old", "ways/zip/b",
                 "ways/zip/a", "ways/get");
+    }
+
+    /** S3 needs no log of reads as long as this holds. */
+    @Test
+    void the_access_key_of_an_administrator_reads_no_other_space() {
+        write("sealed/file");
+        try (TestS3 s3 = TestS3.on(node, "chief")) {
+            admin.ok("PUT", "/api/admin/accounts/chief", "IsAdministrator", true);
+            String own = s3.newBucket();
+
+            assertThatThrownBy(() -> s3.client().getObjectAsBytes(get -> get.bucket("sealed").key("file")))
+                    .isInstanceOf(NoSuchBucketException.class);
+            assertThat(List.of("sealed", "ada/sealed", "../ada/sealed")).allSatisfy(source -> assertThatThrownBy(() ->
+                    s3.client().copyObject(copy -> copy.sourceBucket(source).sourceKey("file").destinationBucket(own)
+                            .destinationKey("copy"))).isInstanceOf(S3Exception.class));
+        }
     }
 
     @Test

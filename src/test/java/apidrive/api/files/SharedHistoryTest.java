@@ -2,15 +2,15 @@ package apidrive.api.files;
 
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.share;
+import static apidrive.testing.TestFiles.waitForChange;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -68,7 +68,7 @@ class SharedHistoryTest {
         write("fed/early", "x");
         shareWithBob("fed/");
         String wait = "/api/drive/changes/ada?wait=30&cursor=" + bob.get("/api/drive/changes/ada").one("Cursor");
-        CompletableFuture<Reply> waiting = CompletableFuture.supplyAsync(() -> bob.get(wait));
+        CompletableFuture<Reply> waiting = waitForChange(bob, wait);
 
         write("unfed", "x");
         write("fed/late", "x");
@@ -80,14 +80,25 @@ class SharedHistoryTest {
     void a_waiting_request_gets_nothing_after_its_session_has_ended() {
         TestClient cleo = invite(admin, "cleo");
         String wait = "/api/drive/changes/cleo?wait=30&cursor=" + cleo.get("/api/drive/changes/cleo").one("Cursor");
-        CompletableFuture<Reply> waiting = CompletableFuture.supplyAsync(() -> cleo.get(wait));
-        await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream).anyMatch(frame ->
-                frame.getClassName().equals(ChangesHandler.class.getName()) && frame.getMethodName().equals("pause")));
+        CompletableFuture<Reply> waiting = waitForChange(cleo, wait);
 
         cleo.delete("/api/drive/session");
         admin.write(FILES + "cleo/late", "x");
 
         waiting.join().is(401);
+    }
+
+    @Test
+    void a_client_with_too_many_waiting_requests_gets_503_for_the_others() {
+        String wait = "/api/drive/changes/bob?wait=30&cursor=" + bob.get("/api/drive/changes/bob").one("Cursor");
+
+        assertThat(concurrently(48, number -> {
+            Reply reply = bob.get(wait);
+            if (reply.status() == 503) {
+                admin.write(FILES + "bob/ends-the-wait", "x");
+            }
+            return reply.status();
+        })).containsOnly(200, 503);
     }
 
     @Test

@@ -67,8 +67,14 @@ class ServeIT {
             assertThat(servers(data)).as("PostgreSQL of the first").isNotEmpty();
             assertStores(clients, url);
 
-            assertFinishesUploadAfterSigterm(first, url);
-            assertThat(first.awaitExit()).isEqualTo(143);
+            try (Socket waiting = new Socket(url.getHost(), url.getPort())) {
+                String feed = "/api/drive/changes/public";
+                waiting.getOutputStream().write("GET %s?wait=30&cursor=%s HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n"
+                        .formatted(feed, TestClient.of(url).get(feed).one("Cursor")).getBytes(UTF_8));
+                assertFinishesUploadAfterSigterm(first, url);
+                assertThat(first.awaitExit()).isEqualTo(143);
+            }
+            assertThat(first.output()).doesNotContain("did not stop cleanly");
             assertThat(servers(data)).as("PostgreSQL left behind").isEmpty();
             try (Stream<Path> left = Files.list(folder)) {
                 assertThat(left.filter(path -> path.getFileName().toString().startsWith("apidrive-")))

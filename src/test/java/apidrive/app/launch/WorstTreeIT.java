@@ -74,6 +74,8 @@ class WorstTreeIT {
     private static final String PUBLIC_FOLDER = "public/bkt/" + ("%26".repeat(1_023) + "/").repeat(3);
     private static final String MANY_VERSIONS = "ada/versions" + "%22".repeat(1_000);
     private static final String JERSEY_CACHE_KEY = "MessageBodyFactory$ModelLookupKey";
+    private static final String FEED = "/api/drive/changes/ada";
+    private static final String RECENT = "/api/drive/recent";
     private static final String KEY = "the key of the shard";
 
     private static TestDatabase database;
@@ -84,6 +86,7 @@ class WorstTreeIT {
     private static TestClient ada;
     private static TestClient bob;
     private static String adasPassword;
+    private static String cursorBeforeTree;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -103,6 +106,7 @@ class WorstTreeIT {
         stranger.post("/blob/seed", "x").is(200);
         CloudstrypeRequests.postParts(stranger.with("SHARD-KEY", KEY), "/api/v1/store", "filename=seed", new byte[1])
                 .is(200);
+        cursorBeforeTree = ada.get(FEED).one("Cursor");
         try (InputStream sql = WorstTreeIT.class.getResourceAsStream("worst-tree.sql")) {
             database.execute(new String(sql.readAllBytes(), UTF_8).replace(":items", Integer.toString(ITEMS)));
         }
@@ -132,6 +136,29 @@ class WorstTreeIT {
         requirePages(bob, "/api/drive/shares/received?");
         requirePages(admin, "/api/admin/shares?");
         requirePages(admin, "/api/admin/files/ada?limit=1000&path=" + ADAS_FOLDER);
+        requirePages(ada, FILES + "ada/?activity&limit=10000");
+        requirePages(admin, "/api/admin/changes?limit=1000");
+    }
+
+    @Test
+    void answers_of_the_feed_are_small_and_together_have_every_item() {
+        Set<String> items = new HashSet<>();
+        String cursor = cursorBeforeTree;
+        Reply batch;
+        do {
+            batch = ada.get(FEED + "?limit=10000&cursor=" + cursor).is(200);
+            assertThat(batch.bytes().length).isLessThan(MAX_PAGE_BYTES);
+            items.addAll(items(batch));
+            cursor = batch.one("Cursor");
+        } while (batch.one("HasMore").equals("true"));
+
+        assertThat(items.size()).isEqualTo(ITEMS);
+    }
+
+    @Test
+    void the_feed_and_recent_files_of_a_recipient_of_many_shares_do_not_fill_the_heap() {
+        assertThat(bob.get(RECENT).bytes().length).isBetween(PageLimit.ANSWER_BYTES / 4, MAX_PAGE_BYTES);
+        assertThat(concurrently(24, number -> bob.status("GET", number < 4 ? RECENT : FEED))).isSubsetOf(200, 503);
     }
 
     @Test
@@ -154,6 +181,7 @@ class WorstTreeIT {
         requireAll(bob.get(me + "shares/received/?format=json"));
         requireAll(admin.get("/api/admin/accounts"));
         requireAll(admin.get("/api/auth/user/"));
+        requireAll(admin.get("/api/admin/changes.csv"));
         requireAll(stranger.get("/blobs"));
         requireAll(stranger.get("/api/v1/information", "SHARD-KEY", KEY));
         requireAll(stranger.call("PROPFIND", "/dav/" + PUBLIC_FOLDER, null, "Depth", "1"));
@@ -181,7 +209,8 @@ class WorstTreeIT {
     /** Also tries the routes that are added later. Name a route here only if another test shows that it streams. */
     @Test
     void no_other_route_of_the_api_has_a_large_answer() {
-        Set<String> streamed = Set.of("/api/admin/events", "/api/admin/backup/snapshot", "/api/drive/account/uploads");
+        Set<String> streamed = Set.of("/api/admin/events", "/api/admin/backup/snapshot", "/api/drive/account/uploads",
+                "/api/admin/changes.csv");
         OpenApi.routes().stream().filter(route -> route.startsWith("GET ")).map(route -> route.substring(4))
                 .filter(path -> !streamed.contains(path)).forEach(path -> {
                     Reply reply = (path.startsWith("/api/admin") ? admin : ada).get(path.replace("{path}", "")

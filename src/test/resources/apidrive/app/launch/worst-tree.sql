@@ -35,6 +35,7 @@ DECLARE
     ada directory.entry := pg_temp.top('ada');
     bucket directory.entry := pg_temp.folder(ada, 'bkt');
     private_folder directory.entry := bucket;
+    private_path text := 'bkt/' || repeat(repeat(chr(1), 1023) || '/', 3);
     public_folder directory.entry := pg_temp.folder(pg_temp.top('public'), 'bkt');
     comb directory.entry := pg_temp.folder(ada, 'comb');
     many_versions directory.entry := pg_temp.file(ada, 'versions' || repeat('"', 1000));
@@ -58,6 +59,9 @@ BEGIN
         VALUES (ada.space, file.entry, bob, true, true, true, false, false, false);
         INSERT INTO directory.share (space, entry, subject, id, created_at)
         VALUES (ada.space, file.entry, bob, gen_random_uuid(), now());
+        INSERT INTO directory.change (space, at, logged_at, actor, client, action, entry, path, folders, old_path)
+        VALUES (ada.space, now(), now(), 'ada', '::/64', 'move', file.entry, private_path || file.key,
+                ARRAY[ada.entry], private_path || file.key);
         file := pg_temp.folder(pg_temp.top('ada', 'trash/'), n::text);
         INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at)
         VALUES (ada.space, file.entry, repeat(repeat(chr(1), 1023) || '/', 3) || pg_temp.item(n, 1024) || '/', now(),
