@@ -22,6 +22,7 @@ import apidrive.client.files.MvCommand;
 import apidrive.client.files.RestoreCommand;
 import apidrive.client.files.RmCommand;
 import apidrive.client.files.SpacesCommand;
+import apidrive.client.files.rewind.RewindCommand;
 import apidrive.client.files.share.ShareCommand;
 import apidrive.client.files.share.SharesCommand;
 import apidrive.client.files.share.UnshareCommand;
@@ -42,9 +43,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true, versionProvider = Version.class, exitCodeListHeading = "%nExit codes:%n",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
-            MvCommand.class, RmCommand.class, RestoreCommand.class, MkdirCommand.class, CatCommand.class,
-            SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class, StorageCommand.class,
-            EncryptionCommand.class,
+            MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
+            CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
+            StorageCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
@@ -53,7 +54,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
-            new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "spaces"),
+            new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "rewind",
+                    "spaces"),
             new Group("Encryption", "encryption"),
             new Group("Links and sharing", "share", "shares", "unshare", "get"),
             new Group("Storage", "storage", "member"),

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -144,6 +145,23 @@ class EncryptionIT {
         assertThat(names).hasSize(6).containsSubsequence("a", "b", "empty/", "nothing");
         assertThat(cat(space + "a", space + names.get(1))).isEqualTo("from otherfrom one");
         assertThat(other.resolve("nothing")).isEmptyFile();
+    }
+
+    @Test
+    void a_rewind_prints_plain_names_and_brings_a_file_back() {
+        String folder = newFolder("rewound");
+        ada.ok("cp", ada.file("text"), folder + "name");
+        Instant before = Instant.now();
+        ada.ok("mv", folder + "name", folder + "locked");
+
+        administrator.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);  // a member cannot rewind
+        Cli.Run dry = ada.run("rewind", folder, "--to", before, "--dry-run");
+        Cli.Run real = ada.run("rewind", folder, "--to", before);
+        administrator.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", false);
+
+        assertThat(dry.out()).as(dry.err()).contains(folder + "locked -> " + folder + "name");
+        assertThat(real.out()).as(real.err()).contains("apidrive rewind " + folder + " --to ");
+        assertThat(ada.ok("ls", folder)).contains("name").doesNotContain("locked");
     }
 
     @Test

@@ -5,14 +5,14 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
+import apidrive.common.name.ShellWord;
 
 /** The messages that a demo prints. */
 final class DemoMessages {
     private static final String ROW = "%-5s %-8s %-8s %-24s %s%n";
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._/:=+-]+");
     private static final int SIGNALLED = 128;  // higher exit codes are 128 plus a signal number
 
     private DemoMessages() {
@@ -28,7 +28,7 @@ final class DemoMessages {
             out.printf(ROW, node.number(), node.pid(), node.zone(), node.url() + "/", links.get(i));
         }
         out.printf("%nThe drive has some public files. To add one, in another terminal:%n"
-                + "  java -jar %s put FILE --server %s%n", quote(plan.war().toString()), nodes.get(0).url());
+                + "  java -jar %s put FILE --server %s%n", ShellWord.of(plan.war().toString()), nodes.get(0).url());
         victim.ifPresentOrElse(node -> out.printf("%nNow kill any one node, as if its machine were lost. "
                 + "Node %d has the primary of the directory:%n  kill -9 %d%n"
                 + "After some seconds the others serve all files again, and their admin pages say what happened.%n",
@@ -49,7 +49,7 @@ final class DemoMessages {
                 exitCode > SIGNALLED ? ", signal " + (exitCode - SIGNALLED) : "", node.log());
         if (!isRestarted) {
             out.println("         To start it again, in another terminal: "
-                    + node.command().stream().map(DemoMessages::quote).collect(Collectors.joining(" ")));
+                    + node.command().stream().map(ShellWord::of).collect(Collectors.joining(" ")));
         }
         out.flush();
     }
@@ -61,10 +61,5 @@ final class DemoMessages {
 
     private static String now() {
         return CLOCK.format(LocalTime.now());
-    }
-
-    /** Quotes a word for a POSIX shell. */
-    private static String quote(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

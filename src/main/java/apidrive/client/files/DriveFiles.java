@@ -5,6 +5,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -248,6 +249,27 @@ public final class DriveFiles {
                     Map.of(), () -> Outcome.UNKNOWN)).document();
         } while (!answer.get("IsComplete", Boolean.class).orElseThrow());
         return answer.number("Taken").orElseThrow() == 0;
+    }
+
+    /** Asks what a rewind would change, by stored paths. {@code paging} continues the query. */
+    public Document previewRewind(DrivePath folder, Instant moment, String paging) throws InterruptedException {
+        return requireSuccess(folder, await(rewind("GET", folder, moment, paging))).document();
+    }
+
+    /** Starts a rewind, and returns its status. It is never repeated, which would replace that status. */
+    public Document startRewind(DrivePath folder, Instant moment) throws InterruptedException {
+        return requireSuccess(folder,
+                new Change(server, () -> rewind("POST", folder, moment, ""), () -> Outcome.UNKNOWN).send()).document();
+    }
+
+    /** Returns the status of the running or last rewind in the folder's space. */
+    public Document lastRewind(DrivePath folder) throws InterruptedException {
+        return requireSuccess(folder, get(folder.top(), "?rewind")).document();
+    }
+
+    private CompletableFuture<ServerResponse> rewind(String method, DrivePath folder, Instant moment, String more) {
+        return http.slowExchange(method, url(folder, "?rewind=" + ServerUrl.encoded(moment.toString()) + more),
+                headers(Map.of()), MAX_ANSWER_BYTES);
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it. */
