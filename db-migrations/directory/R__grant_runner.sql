@@ -21,7 +21,7 @@ GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows() TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, directory.entry, directory.version,
       directory.content, directory.right, directory.share, directory.trash, directory.tag, directory.entry_tag TO
       "${runner}";
-GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key, directory.moved_entry TO "${runner}";
 GRANT UPDATE (position, files) ON directory.change TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.changed_entry, directory.total TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.place TO "${runner}";

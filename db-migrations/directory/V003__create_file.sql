@@ -112,7 +112,8 @@ CREATE INDEX folder_by_parent ON directory.entry (space, parent, key) WHERE righ
 
 COMMENT ON TABLE directory.entry IS 'One row per folder and per file';
 COMMENT ON COLUMN directory.entry.space IS 'Space that contains the entry';
-COMMENT ON COLUMN directory.entry.entry IS 'Number of the entry; stays the same when the entry is renamed or moved';
+COMMENT ON COLUMN directory.entry.entry IS
+    'Number of the entry; stays the same when the entry is renamed or moved, also to another private space';
 COMMENT ON COLUMN directory.entry.parent IS
     'Folder that contains the entry; null: the top folder or the trash of the space';
 COMMENT ON COLUMN directory.entry.key IS
@@ -158,6 +159,29 @@ COMMENT ON COLUMN directory.place.since IS 'When the entry came there';
 COMMENT ON COLUMN directory.place.until IS 'When the entry left; the row stays for the history_days of the space';
 COMMENT ON COLUMN directory.place.renamed_by IS
     'Credential, session or account that renamed the file within its folder; null: it left in another way';
+
+-- A move deletes its rows before it commits, so other transactions always find the table empty.
+CREATE TABLE directory.moved_entry (
+    space        integer          NOT NULL,
+    entry        bigint           NOT NULL,
+    old          bigint           NOT NULL,
+    parent       bigint           NOT NULL,
+    key          text COLLATE "C" NOT NULL,
+    moved_at     timestamptz,
+    since        timestamptz      NOT NULL,
+    is_returning boolean          NOT NULL,
+    PRIMARY KEY (space, entry)
+);
+
+COMMENT ON TABLE directory.moved_entry IS 'One row per file and folder that a transaction is moving to another space';
+COMMENT ON COLUMN directory.moved_entry.space IS 'Space that gets the entry';
+COMMENT ON COLUMN directory.moved_entry.entry IS 'Number of the entry in that space';
+COMMENT ON COLUMN directory.moved_entry.old IS 'Number of the entry in the space that it leaves; usually the same';
+COMMENT ON COLUMN directory.moved_entry.parent IS 'Folder that gets the entry';
+COMMENT ON COLUMN directory.moved_entry.key IS 'Name of the entry in that folder';
+COMMENT ON COLUMN directory.moved_entry.moved_at IS 'When the entry was last moved to another folder; null: never';
+COMMENT ON COLUMN directory.moved_entry.since IS 'The mover may see the versions that were replaced after this time';
+COMMENT ON COLUMN directory.moved_entry.is_returning IS 'Whether the entry gets back its row in the trash of that space';
 
 CREATE TABLE directory.tag (
     space integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
@@ -210,7 +234,7 @@ CREATE INDEX content_by_pin ON directory.content (content);
 COMMENT ON TABLE directory.content IS 'One row per stored content: the bytes of a version, and of its copies';
 COMMENT ON COLUMN directory.content.space IS 'Space that contains the versions';
 COMMENT ON COLUMN directory.content.content IS
-    'Pin of the chunks; released some days after the last version with these bytes was deleted';
+    'Pin of the chunks. A move gives it to a second space; it is released some days after no version uses it';
 COMMENT ON COLUMN directory.content.root IS 'SHA-256 of the root chunk';
 COMMENT ON COLUMN directory.content.size IS 'Size in bytes';
 COMMENT ON COLUMN directory.content.sha1 IS 'SHA-1 of the bytes';
@@ -456,7 +480,7 @@ COMMENT ON COLUMN directory.change.folders IS 'Numbers of the folders above it, 
 COMMENT ON COLUMN directory.change.old_path IS 'Path of the source of a move or copy; otherwise null';
 COMMENT ON COLUMN directory.change.old_folders IS 'Numbers of the folders above the source';
 COMMENT ON COLUMN directory.change.detail IS
-    'The recipient and rights of a share, the name of a tag, or the version that was read; null: none';
+    'The recipient and rights of a share, the name of a tag, the version that was read, or "another space"; null: none';
 COMMENT ON COLUMN directory.change.files IS
     'Files whose place or content has changed: 1 for a file, or those in a folder; set when the row is folded';
 

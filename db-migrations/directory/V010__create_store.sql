@@ -81,6 +81,7 @@ CREATE TABLE directory.piece_set (
     data_pieces   smallint    NOT NULL CHECK (data_pieces BETWEEN 1 AND 16),
     parity_pieces smallint    NOT NULL CHECK (parity_pieces BETWEEN 0 AND 7),
     is_fixed      boolean     NOT NULL,
+    is_moved_in   boolean     NOT NULL DEFAULT false,
     state         text        NOT NULL CHECK (state IN ('writing', 'active', 'retired')),
     due_at        timestamptz,
     release_at    timestamptz,
@@ -97,6 +98,8 @@ CREATE INDEX piece_set_by_content ON directory.piece_set (content, root);
 CREATE INDEX piece_set_by_due ON directory.piece_set (state, due_at) WHERE state <> 'active';
 CREATE INDEX piece_set_by_release ON directory.piece_set (release_at)
     WHERE state = 'active' AND release_at IS NOT NULL;
+-- Finds the spaces that must apply their policy, even the default one, to sets from other spaces.
+CREATE INDEX piece_set_moved_in ON directory.piece_set (space) WHERE is_moved_in AND state = 'active';
 
 COMMENT ON TABLE directory.piece_set IS 'One row per coding of a content or part into pieces';
 COMMENT ON COLUMN directory.piece_set.space IS 'Space of the content';
@@ -109,6 +112,8 @@ COMMENT ON COLUMN directory.piece_set.location IS 'Kinds of stores that get the 
 COMMENT ON COLUMN directory.piece_set.data_pieces IS 'Pieces that are needed to read a stripe; 1: plain copies';
 COMMENT ON COLUMN directory.piece_set.parity_pieces IS 'Further pieces of each stripe';
 COMMENT ON COLUMN directory.piece_set.is_fixed IS 'Whether a client chose the layout, which overrides the policy';
+COMMENT ON COLUMN directory.piece_set.is_moved_in IS
+    'Whether the set came with a move from another space, whose set may have the same pieces in its own stores';
 COMMENT ON COLUMN directory.piece_set.state IS 'writing: incomplete; active: complete; retired: to be deleted';
 COMMENT ON COLUMN directory.piece_set.due_at IS 'When another writer may take over, or a retired set is deleted';
 COMMENT ON COLUMN directory.piece_set.release_at IS 'When the chunks are released; until then they serve the reads';

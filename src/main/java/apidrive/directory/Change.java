@@ -48,8 +48,8 @@ public final class Change {
      * @param folder  number of the folder that contains it
      * @param current the current version of a file; empty for a folder
      */
-    record Target(int space, FilePath path, long folder, long entry, Optional<FileVersion> current, Rights rights,
-            Rights inherited, EntryPath entryPath) {
+    public record Target(int space, FilePath path, long folder, long entry, Optional<FileVersion> current,
+            Rights rights, Rights inherited, EntryPath entryPath) {
         /** Throws FORBIDDEN unless the caller has these rights. */
         void require(Right... needed) {
             rights.require(path, needed);
@@ -231,6 +231,11 @@ public final class Change {
     /** Throws SPACE_ENCRYPTED unless the space allows a file with this label and metadata. */
     public void requireContent(Label label, Map<String, String> metadata) {
         encryption.requireContent(label, metadata);
+    }
+
+    /** Throws SPACE_ENCRYPTED in an encrypted space, which no file can enter or leave without a client. */
+    public void requireUnencrypted() {
+        encryption.requireUnencrypted();
     }
 
     /** Throws FILE_LOCKED if a WebDAV lock keeps the caller from writing this file, or adding to this folder. */

@@ -16,7 +16,7 @@ import apidrive.object.PinnedObjects;
  */
 public final class Contents implements PinnedObjects {
     private static final String AFTER = """
-            SELECT pin, root, stored_at
+            SELECT DISTINCT ON (pin) pin, root, stored_at
               FROM (SELECT space, content AS pin, root, stored_at FROM directory.content
                      UNION ALL SELECT space, pin, root, stored_at FROM directory.part) AS pinned
              WHERE pin > ? AND NOT EXISTS (SELECT FROM directory.piece_set WHERE piece_set.space = pinned.space
@@ -34,7 +34,7 @@ public final class Contents implements PinnedObjects {
                    FROM directory.content JOIN directory.version USING (space, content)
                    JOIN directory.entry USING (space, entry)
                    LEFT JOIN directory.trash USING (space, entry)
-                  WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = ?), ?) LIMIT 1)
+                  WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = ? LIMIT 1), ?) LIMIT 1)
                  UNION ALL
                 SELECT space, above.parent, above.key || found.path
                   FROM found, LATERAL (SELECT parent, COALESCE(trash.path, key) AS key

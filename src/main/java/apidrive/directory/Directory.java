@@ -3,6 +3,7 @@ package apidrive.directory;
 import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,9 @@ import apidrive.directory.right.Right;
  * from the precondition.
  */
 public final class Directory {
+    /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
+    private static final Duration TRANSFER_STATEMENT = Duration.ofMinutes(10);
+
     private final Database database;
     private final Supplier<NodeId> id;
     private final InstantSource clock;
@@ -53,6 +57,12 @@ public final class Directory {
     @FunctionalInterface
     public interface Step {
         void on(Change change) throws SQLException;
+    }
+
+    /** What a transaction does that changes two spaces. */
+    @FunctionalInterface
+    public interface Transfer {
+        void on(Change source, Change target) throws SQLException;
     }
 
     /** Runs last in each change of a public space, and throws QUOTA_EXCEEDED if its caller has stored too much. */
@@ -382,8 +392,7 @@ public final class Directory {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquire(connection, action, path, caller.client());
             Instant now = clock.instant();
-            Change change = new Change(connection, caller, now, now.plus(restoreWindow),
-                    EncryptionRule.check(connection, path, caller));
+            Change change = begin(connection, path, caller, now);
             T result;
             try {
                 result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
@@ -397,10 +406,46 @@ public final class Directory {
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
             }
-            change.chargeQuota(path.space(), action);
-            rowLimit.charge(change, path.space(), action);
+            charge(change, path, action);
             return result;
         });
+    }
+
+    /**
+     * Runs a {@link #change} of two private spaces, which it locks exclusively. The first one may only lose files. The
+     * work may exceed the time limit of a request, because it writes rows for each file of a folder.
+     */
+    public void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
+        beforeChange.run();
+        String owner = caller.owner().id();
+        writeBudget.await(owner);
+        database.run(connection -> {
+            writeBudget.requireShortWait(owner);
+            SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
+            Instant now = clock.instant();
+            Change source = begin(connection, from, caller, now);
+            Change target = begin(connection, to, caller, now);
+            try {
+                TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
+                    work.on(source, target);
+                    return null;
+                });
+            } finally {
+                writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
+            }
+            charge(target, to, Action.MOVE);
+            charge(source, from, Action.TRASH);
+        });
+    }
+
+    private Change begin(Connection connection, FilePath path, Caller caller, Instant now) throws SQLException {
+        return new Change(connection, caller, now, now.plus(restoreWindow),
+                EncryptionRule.check(connection, path, caller));
+    }
+
+    private void charge(Change change, FilePath path, Action action) throws SQLException {
+        change.chargeQuota(path.space(), action);
+        rowLimit.charge(change, path.space(), action);
     }
 
     /** Runs a {@link #change} that has no result. */
@@ -423,9 +468,7 @@ public final class Directory {
         }
     }
 
-    /**
-     * Returns the new path of a file or folder. It must be in the same space, because spaces do not share contents.
-     */
+    /** Returns the new path of a file or folder, which must be in the same space. */
     private static FilePath destination(FilePath from, FilePath to) {
         if (!from.space().equals(to.space())) {
             throw new IllegalArgumentException("rows cannot be moved or copied to another space");

@@ -71,6 +71,13 @@ record EncryptionRule(Optional<String> suffix) {
         }
     }
 
+    void requireUnencrypted() {
+        if (isEncrypted()) {
+            throw SPACE_ENCRYPTED.because("a server cannot move files into or out of an encrypted space; download and "
+                    + "upload them");
+        }
+    }
+
     private boolean isEncrypted() {
         return suffix.isPresent();
     }

@@ -249,7 +249,8 @@ public final class FileRows {
 
     /**
      * Deletes the contents that no version refers to any more, and schedules the release of their pins and the
-     * deletion of their pieces for {@code releaseAt}. {@code contents} has one for each deleted version.
+     * deletion of their pieces for {@code releaseAt}, unless another space uses them. {@code contents} has one for
+     * each deleted version.
      */
     public static Deleted release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
@@ -266,8 +267,8 @@ public final class FileRows {
             // checks again.
             pins.addAll(deleteContents(connection, space, all, released));
         }
-        PendingReleases.add(connection, pins, releaseAt);
-        PieceSets.retire(connection, released.keySet(), releaseAt);
+        PieceSets.retire(connection, space, released.keySet(), releaseAt);
+        PendingReleases.addUnlessShared(connection, pins, releaseAt);
         return new Deleted(contents.size() + pins.size(), released.values().stream().mapToLong(Long::longValue).sum());
     }
 

@@ -20,9 +20,9 @@ import apidrive.directory.right.Caller;
 public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
 
     /** The cost of a row without its texts: about what its other columns and its index entries take on disk. */
-    static final int ROW_BYTES = 256;
+    public static final int ROW_BYTES = 256;
     /** The name of an entry is also stored in lower case, and in an index. */
-    static final int NAME_COPIES = 3;
+    public static final int NAME_COPIES = 3;
     /** The part of the limit of a private space up to which callers other than its owner may add rows. */
     static final double OTHERS_ADD = 0.9;
     /** The multiple of the limit up to which deletions, restores and rewinds may add rows. */

@@ -3,6 +3,7 @@ package apidrive.directory;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -38,11 +39,23 @@ final class SpaceLock {
     static void acquire(Connection connection, Action action, FilePath path, String address) throws SQLException {
         boolean isExclusive = action.isExclusive(path);
         if (isExclusive || action == Action.COPY && path.isFolder()) {
-            Sql.rows(connection, SELECT + EXCLUSIVE + ", " + (isExclusive ? EXCLUSIVE : SHARED) + SHORT_STATEMENTS,
-                    row -> row, key(address + " " + path.space()), key(path.space()));
+            acquireInTurn(connection, path.space(), address, isExclusive ? EXCLUSIVE : SHARED);
         } else {
             Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, key(path.space()));
         }
+    }
+
+    /** Acquires the exclusive locks of two spaces like those of an action. The order of names avoids deadlocks. */
+    static void acquireBoth(Connection connection, String one, String other, String address) throws SQLException {
+        for (String space : Stream.of(one, other).sorted().toList()) {
+            acquireInTurn(connection, space, address, EXCLUSIVE);
+        }
+    }
+
+    private static void acquireInTurn(Connection connection, String space, String address, String lock)
+            throws SQLException {
+        Sql.rows(connection, SELECT + EXCLUSIVE + ", " + lock + SHORT_STATEMENTS, row -> row,
+                key(address + " " + space), key(space));
     }
 
     /**

@@ -64,8 +64,8 @@ public final class Spaces {
               FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(RowUsage.COLUMNS);
     private static final String CURRENT_SIZE = """
-            SELECT (SELECT size FROM directory.content WHERE content = version.content) FROM directory.version
-             WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1""";
+            SELECT (SELECT size FROM directory.content WHERE content = version.content LIMIT 1)
+              FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1""";
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     /**

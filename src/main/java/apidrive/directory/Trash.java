@@ -22,6 +22,7 @@ import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
 import apidrive.directory.history.TrashGroups;
 import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -103,14 +104,28 @@ public final class Trash {
 
     /** Moves a file or folder to the trash as a part of a change. */
     public static void add(Change change, FilePath path, Precondition condition) throws SQLException {
+        Change.Target target = removable(change, path, condition);
+        change.moveToTrash(target);
+        change.log(Action.TRASH, target.entryPath());
+    }
+
+    /** Leaves a file or folder in the trash after its bytes were copied to another space. Throws like {@link #add}. */
+    public void addMoved(FilePath path, Caller caller, Precondition condition) {
+        directory.run(Action.TRASH, path, caller, change -> {
+            Change.Target target = removable(change, path, condition);
+            change.leaveInTrash(target);
+            change.log(Event.of(Action.TRASH, target.entryPath()).withDetail(Event.OTHER_SPACE));
+        });
+    }
+
+    private static Change.Target removable(Change change, FilePath path, Precondition condition) throws SQLException {
         Change.Target target = change.target(path);
         condition.require(target.current());
         target.require(Right.DELETE);
         if (path.isFolder()) {
             FolderRows.requireRights(change.connection(), target, change.caller());
         }
-        change.moveToTrash(target);
-        change.log(Action.TRASH, target.entryPath());
+        return target;
     }
 
     /**

@@ -26,6 +26,7 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.log.LoggedChange;
 import apidrive.directory.log.Slice;
+import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.ContentWriter;
 import apidrive.drive.upload.Destination;
@@ -142,7 +143,7 @@ public final class Drive {
 
     /** Opens the bytes of a version that the directory has returned for a public space. */
     public OpenObject open(FileVersion version) {
-        return services.open(version);
+        return services.reader().open(version.object());
     }
 
     /** Opens the public bytes of any node by their SHA-1, SHA-256 or SHA-512, in hexadecimal; empty if unknown. */
@@ -182,11 +183,20 @@ public final class Drive {
 
     /**
      * Moves a file or folder, within its space or to another, and returns its new path. Throws FILE_EXISTS unless
-     * {@code isOverwrite}. A move to another space leaves older versions and shares in the trash of the old one.
+     * {@code isOverwrite}. A move to another space leaves the original in the trash of the old one. Id, versions and
+     * shares go along {@linkplain CrossSpaceMove between private spaces}.
      */
     public FilePath move(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) throws IOException {
-        return from.space().equals(to.space()) ? services.directory().move(from, to, caller, condition, isOverwrite)
-                : transfer(from, from.destination(to), condition, isOverwrite).move();
+        if (from.space().equals(to.space())) {
+            return services.directory().move(from, to, caller, condition, isOverwrite);
+        }
+        FilePath newPath = from.destination(to);
+        services.directory().requireSource(from, newPath, caller, condition, true);
+        if (!CrossSpaceMove.applies(from, to)) {
+            return transfer(from, newPath, condition, isOverwrite).move();
+        }
+        new CrossSpaceMove(from, newPath, condition, isOverwrite).run(services.directory(), caller);
+        return newPath;
     }
 
     /** Copies a version of a file, or a folder, and returns the path of the copy. Throws like {@link #move}. */
@@ -208,6 +218,10 @@ public final class Drive {
             return;
         }
         services.directory().requireSource(request.from(), request.to(), caller, request.condition(), isMove);
+        if (isMove && CrossSpaceMove.applies(request.from(), request.to())) {
+            request.moveToOtherSpace();
+            return;
+        }
         request.freeDestination();
         SpaceTransfer transfer = new SpaceTransfer(contents, caller, request.from(), request.to(), request.condition(),
                 Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()), true);

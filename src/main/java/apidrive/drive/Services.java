@@ -41,18 +41,15 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
                 draft -> staged.put(path, caller, condition, draft, root));
     }
 
-    OpenObject open(FileVersion version) {
-        return version.encrypted()
-                .map(content -> reader.open(version.object(), content.encoding(), pieces.of(version.content())))
-                .orElseGet(() -> reader.open(version.object()));
-    }
-
     /**
      * Opens the version at this path for a caller. A reset that takes the caller's right ends the read. An
      * administrator's read is logged when it asks for bytes, so a HEAD request is none.
      */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
-        return open(version).withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller))
+        return version.encrypted().map(content -> reader.open(version.object(), content.encoding(),
+                        pieces.of(path.space(), version.content())))
+                .orElseGet(() -> reader.open(version.object()))
+                .withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller))
                 .withListener(() -> reads.log(path, version, caller));
     }
 }

@@ -23,8 +23,8 @@ import apidrive.object.read.RangeReader;
 import apidrive.object.write.UploadPreconditions;
 
 /**
- * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by
- * file, without older versions and shares. After a failure, the original is unchanged and the finished copies stay.
+ * One copy to another space, or one move to or from a public space. The bytes are stored again, file by file, without
+ * older versions and shares. After a failure, the original is unchanged and the finished copies stay.
  *
  * @param condition the condition on {@code from}
  * @param overwrite the condition on which an existing file gets a new version, and an existing folder is merged; if
@@ -38,9 +38,11 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         return transfer(version, false);
     }
 
-    /** Copies, then moves the original to the trash, where older versions and concurrent changes can be restored. */
+    /**
+     * Copies, then leaves the original in the trash, where older versions and concurrent changes can be restored. The
+     * caller has {@linkplain Directory#requireSource checked} that the original may be moved.
+     */
     FilePath move() throws IOException {
-        services().directory().requireSource(from, to, caller, condition, true);
         return transfer(Optional.empty(), true);
     }
 
@@ -54,7 +56,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
                 new DeadProperties(directory).copy(from, to, caller);
             }
             if (isMove) {
-                services().trash().add(from, caller, condition);
+                services().trash().addMoved(from, caller, condition);
             }
             return to;
         } catch (ProblemException e) {

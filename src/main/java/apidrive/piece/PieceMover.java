@@ -53,8 +53,8 @@ public final class PieceMover {
      * of the space from now on. Throws STORE_UNAVAILABLE, QUOTA_EXCEEDED or FILE_NOT_FOUND; the file then stays
      * where it was.
      */
-    public void moveNow(FileVersion version, Layout layout) {
-        Movable object = tables.sets().object(version.content());
+    public void moveNow(String space, FileVersion version, Layout layout) {
+        Movable object = tables.sets().object(space, version.content());
         if (tables.policies().hasTooManyRetired(object.space())) {
             throw QUOTA_EXCEEDED.because("the stores still keep too many of your deleted files; try again in two "
                     + "days, or ask an administrator for a larger quota");
@@ -97,7 +97,7 @@ public final class PieceMover {
         boolean step() {
             try {
                 if (source == null) {
-                    source = objectReader.openStored(object.root(), pieceReader.of(object.content()));
+                    source = objectReader.openStored(object.root(), pieceReader.of(object));
                 }
                 if (stripe < set.stripes(source.size())) {
                     tables.pieces().stripe(set, stripe).ifPresentOrElse(this::verify, this::write);

@@ -11,10 +11,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import apidrive.common.job.Futures;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
+import apidrive.directory.store.Movable;
 import apidrive.directory.store.PieceSet;
 import apidrive.directory.store.PieceSets;
 import apidrive.directory.store.Pieces;
@@ -43,9 +45,13 @@ public final class PieceReader {
         this.executor = executor;
     }
 
-    /** Returns the moved objects of a content: its own, and those of its parts. */
-    public MovedObjects of(UUID content) {
-        return root -> open(content, root);
+    /** Returns the moved objects of a content in a space: its own, and those of its parts. */
+    public MovedObjects of(String space, UUID content) {
+        return root -> open(root, () -> sets.active(space, content, root));
+    }
+
+    MovedObjects of(Movable object) {
+        return root -> open(root, () -> sets.active(object));
     }
 
     /** Returns each coding of an object whose pieces may still exist, also if its file was deleted; the best first. */
@@ -53,11 +59,11 @@ public final class PieceReader {
         return sets.complete(content, root).stream().map(this::open).toList();
     }
 
-    private Optional<StoredBytes> open(UUID content, Digest root) {
+    private Optional<StoredBytes> open(Digest root, Supplier<Optional<PieceSets.Active>> active) {
         if (isBlocked.test(ChunkId.of(root))) {
             throw CHUNK_BLOCKED.because("an administrator has blocked this file");
         }
-        return sets.active(content, root).map(this::open);
+        return active.get().map(this::open);
     }
 
     private StoredBytes open(PieceSets.Active active) {

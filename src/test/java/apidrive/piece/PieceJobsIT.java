@@ -437,7 +437,7 @@ class PieceJobsIT {
     void a_new_policy_moves_files_again_except_those_with_their_own_layout() {
         FileVersion file = moved(6, TWO_COPIES, SMALL);
         FileVersion fixed = space.put("fixed", SMALL);
-        space.mover.moveNow(fixed, Layout.copies(MEMBERS, 1));
+        space.mover.moveNow(SpaceWithStores.NAME, fixed, Layout.copies(MEMBERS, 1));
         space.releaseChunks();
 
         space.setPolicy(FOUR_PLUS_TWO);

@@ -1,26 +1,12 @@
 package apidrive.piece;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Collectors;
-
 import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.job.Job;
 import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeBuilder;
@@ -33,7 +19,10 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.Spaces;
+import apidrive.directory.Trash;
+import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.VersionDraft;
+import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
@@ -52,6 +41,20 @@ import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import apidrive.piece.server.LocalStores;
 import apidrive.testing.TestDatabase;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** A space with stores in a real directory. There is no node: a test steps the jobs and the clock itself. */
 final class SpaceWithStores implements AutoCloseable {
@@ -87,24 +90,33 @@ final class SpaceWithStores implements AutoCloseable {
     final PieceMover mover = new PieceMover(tables, objects, reader, stripes, writer, () -> now);
 
     SpaceWithStores(int storeCount) {
-        database.execute("""
-                INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
-                VALUES ('%s', 'ada', 'Ada', false, false)""".formatted(account));
-        runner.inTransaction(connection -> {
-            Spaces.create(connection, NAME, account);
-            return null;
-        });
+        addSpace(NAME, account);
         while (stores.size() < storeCount) {
             addStore();
         }
         restartJobs();
     }
 
+    void addSpace(String name, UUID owner) {
+        database.execute("""
+                INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
+                VALUES ('%s', '%s', 'Name', false, false)""".formatted(owner, name));
+        runner.run(connection -> Spaces.create(connection, name, owner));
+    }
+
+    void deleteSpace(String name) {
+        runner.run(connection -> Spaces.delete(connection, name));
+    }
+
     FaultyStore addStore() {
+        return addStore(NAME);
+    }
+
+    FaultyStore addStore(String space) {
         UUID id = UUID.randomUUID();
         FaultyStore store = new FaultyStore(id, LocalStores.open(database, id));
         stores.add(store);
-        registry.add(Optional.of(NAME), new Stores.Draft(new StoreAddress(id, StoreKind.MEMBER, Map.of()),
+        registry.add(Optional.of(space), new Stores.Draft(new StoreAddress(id, StoreKind.MEMBER, Map.of()),
                 "store " + stores.size(), "", Map.of()), CALLER);
         return store;
     }
@@ -134,7 +146,11 @@ final class SpaceWithStores implements AutoCloseable {
     }
 
     void setPolicy(StoragePolicy policy) {
-        tables.policies().set(NAME, policy, CALLER);
+        setPolicy(NAME, policy);
+    }
+
+    void setPolicy(String space, StoragePolicy policy) {
+        tables.policies().set(space, policy, CALLER);
     }
 
     StorageReport report() {
@@ -207,6 +223,25 @@ final class SpaceWithStores implements AutoCloseable {
                 new VersionDraft(directory.newPin(), object, Optional.of(content), Map.of())).version();
     }
 
+    void move(String name, String from, String to) {
+        new CrossSpaceMove(FilePath.parse(from, name), FilePath.parse(to, name), Precondition.NONE, false)
+                .run(directory, CALLER);
+    }
+
+    /** Deletes all files of a space for good, also those in the trash. */
+    void empty(String space) {
+        Trash trash = new Trash(directory, runner);
+        for (String key : runner.rows("""
+                SELECT file.key FROM directory.space JOIN directory.entry AS top USING (space)
+                  JOIN directory.entry AS file ON file.parent = top.entry WHERE name = ? AND top.key = '/'""",
+                row -> row.getString(1), space)) {
+            trash.add(FilePath.parse(space, key), CALLER, Precondition.NONE);
+        }
+        trash.items(space, CALLER, 0, PageLimit.ofAnswer(100)).items()
+                .forEach(item -> trash.delete(space, item.number(), CALLER));
+        finish(new TrashCleanupJob(runner, RESTORE_WINDOW));
+    }
+
     void delete(String name) {
         directory.delete(FilePath.parse(NAME, name), CALLER, Precondition.NONE, false);
     }
@@ -222,11 +257,19 @@ final class SpaceWithStores implements AutoCloseable {
     }
 
     byte[] read(FileVersion file, long from, long to) {
+        return read(NAME, file, from, to);
+    }
+
+    byte[] read(String space, FileVersion file, long from, long to) {
         OpenObject open = objects.open(file.object(), file.encrypted().orElseThrow().encoding(),
-                reader.of(file.content()));
+                reader.of(space, file.content()));
         try (RangeReader range = open.openRange(from, to)) {
             return readAll(range.stream());
         }
+    }
+
+    long intactPieces(FaultyStore store) {
+        return tables.pieces().countIntact(store.id, now.plusSeconds(1));
     }
 
     /** The keys in all stores. */

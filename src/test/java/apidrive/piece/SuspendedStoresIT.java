@@ -39,7 +39,7 @@ class SuspendedStoresIT {
 
     @Test
     void a_file_with_a_fixed_layout_moves_to_the_servers_without_a_policy() {
-        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         loseChunks();
         space.suspend(intruders);
         assertThat(space.status().state()).isEqualTo(StorageStatus.State.DEGRADED);
@@ -54,8 +54,8 @@ class SuspendedStoresIT {
 
     @Test
     void too_many_retired_pieces_pause_all_moves_except_out_of_a_suspended_store() {
-        space.mover.moveNow(file, ONE_COPY);
-        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         space.database.execute("""
                 UPDATE directory.space SET quota = 5000, used = 0 WHERE name = 'ada';
                 INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, is_damaged, verified_at)
@@ -65,7 +65,8 @@ class SuspendedStoresIT {
         space.setPolicy(ONE_COPY);
 
         space.finish(space.job("piece-move"));
-        assertThatThrownBy(() -> space.mover.moveNow(next, ONE_COPY)).matches(Problem.QUOTA_EXCEEDED::matches);
+        assertThatThrownBy(() -> space.mover.moveNow(SpaceWithStores.NAME, next, ONE_COPY))
+                .matches(Problem.QUOTA_EXCEEDED::matches);
         assertThat(intruders.keys()).hasSize(2);
 
         space.suspend(intruders);
@@ -87,7 +88,7 @@ class SuspendedStoresIT {
 
     @Test
     void the_chunks_stay_while_only_a_suspended_store_has_the_pieces() {
-        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         space.suspend(intruders);
 
         space.pass(RESTORE_WINDOW.multipliedBy(2));
@@ -97,7 +98,7 @@ class SuspendedStoresIT {
 
     @Test
     void a_scheduled_release_of_the_chunks_is_taken_back() {
-        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         space.pass(RESTORE_WINDOW);
         assertThat(space.isReleased(file)).isTrue();
 
@@ -113,11 +114,11 @@ class SuspendedStoresIT {
     void a_withheld_file_comes_back_from_the_store_that_had_it_before() {
         FaultyStore honest = space.addStore();
         intruders.isOff = true;
-        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         intruders.isOff = false;
         loseChunks();
         space.database.execute("UPDATE directory.store SET capacity = 0 WHERE store = '" + honest.id + "'");
-        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
 
         space.suspend(intruders);
         intruders.loseAll();

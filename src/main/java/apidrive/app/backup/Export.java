@@ -91,7 +91,8 @@ public final class Export {
             PieceTables tables = PieceTables.of(directory, config.directory().restoreWindow());
             PieceReader pieces = new PieceReader(tables.sets(), tables.pieces(),
                     new StripeReader(tables.pieces(), stored, InstantSource.system()), root -> false, threads);
-            return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads), pieces::of, console)
+            return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads),
+                    content -> pieces.of(space, content), console)
                     .writeTo(target);
         } finally {
             threads.shutdownNow();

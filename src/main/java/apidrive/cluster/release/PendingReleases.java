@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -23,6 +24,8 @@ public final class PendingReleases {
             SELECT ?, * FROM unnest(?, ?::text[], ?::bigint[])
                 ON CONFLICT (pin) DO UPDATE SET due_at = least(old.due_at, excluded.due_at),
                    payer = COALESCE(old.payer, excluded.payer), size = greatest(old.size, excluded.size)""";
+    /** The first key is "pins"; the locks of spaces have one key, and never collide. */
+    private static final String LOCK_SHARED_PINS = "SELECT pg_advisory_xact_lock(x'70696e73'::integer, 0)";
     private static final String EXPEDITE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at > ?";
     private static final String EXPEDITE_OLDEST = """
             UPDATE directory.pending_release SET due_at = ? WHERE due_at > ? AND pin IN (
@@ -64,6 +67,25 @@ public final class PendingReleases {
                     sorted.values().stream().map(Deleted::payer).toArray(String[]::new),
                     sorted.values().stream().map(Deleted::size).toArray(Long[]::new));
         }
+    }
+
+    /**
+     * Schedules releases in the transaction in which one space has stopped using the pins of files. Skips those that
+     * another space still uses, as it does after a move.
+     */
+    public static void addUnlessShared(Connection connection, Collection<Deleted> deleted, Instant at)
+            throws SQLException {
+        Set<UUID> shared = stillUsed(connection, deleted.stream().map(Deleted::pin).toList());
+        add(connection, deleted.stream().filter(one -> !shared.contains(one.pin())).toList(), at);
+    }
+
+    /** If two transactions end the last two uses, each still sees the other's. So they take turns, and check again. */
+    private static Set<UUID> stillUsed(Connection connection, List<UUID> pins) throws SQLException {
+        if (pins.isEmpty() || PostgresDirectoryPins.ofFiles(connection, pins).isEmpty()) {
+            return Set.of();
+        }
+        Sql.rows(connection, LOCK_SHARED_PINS, row -> row);
+        return PostgresDirectoryPins.ofFiles(connection, pins);
     }
 
     /**

@@ -30,12 +30,14 @@ public final class PostgresDirectoryPins implements DirectoryPins {
     /** The row may stem from a commit that no standby has yet. Writing it again makes this commit wait for one. */
     private static final String CONFIRM_RELEASED =
             "UPDATE directory.released_pin SET is_sent = is_sent WHERE pin = ANY (?) RETURNING pin";
-    /** Finds the pins still in use; a content that has moved to stores needs none. Each branch uses an index. */
-    private static final String NEEDED = """
+    /** Finds the pins that files use; a content that has moved to stores needs none. Each branch uses an index. */
+    private static final String OF_FILES = """
             SELECT pin FROM (SELECT space, content AS pin FROM directory.content WHERE content = ANY (?)
                               UNION ALL SELECT space, pin FROM directory.part WHERE pin = ANY (?)) AS file
              WHERE NOT EXISTS (SELECT FROM directory.piece_set WHERE (space, pin) = (file.space, file.pin)
                                   AND state = 'active' AND release_at IS NULL)
+            """;
+    private static final String NEEDED = OF_FILES + """
              UNION ALL SELECT pin FROM directory.object_pin WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM directory.upload WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM directory.pending_release WHERE pin = ANY (?)""";
@@ -151,6 +153,12 @@ public final class PostgresDirectoryPins implements DirectoryPins {
     static List<UUID> needed(Connection connection, Collection<UUID> pins) throws SQLException {
         Array all = array(connection, pins);
         return rows(connection, NEEDED, all, all, all, all, all);
+    }
+
+    /** Returns those of the pins that a content or part in any space needs. */
+    static Set<UUID> ofFiles(Connection connection, Collection<UUID> pins) throws SQLException {
+        Array all = array(connection, pins);
+        return Set.copyOf(rows(connection, OF_FILES, all, all));
     }
 
     private static List<UUID> rows(Connection connection, String sql, Object... values) throws SQLException {

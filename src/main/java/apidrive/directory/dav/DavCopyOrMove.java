@@ -3,9 +3,11 @@ package apidrive.directory.dav;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
 
 import apidrive.directory.Action;
+import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
@@ -15,6 +17,7 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.log.EntryPath;
+import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -54,6 +57,17 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
         });
     }
 
+    /** Moves from a private space to another. */
+    public void moveToOtherSpace() {
+        directory.transfer(from, to, caller, (source, target) -> {
+            removeReplaced(target);
+            if (isNewVersion()) {
+                DeadProperties.copy(target, from, to);
+            }
+            new CrossSpaceMove(from, to, condition, isNewVersion()).run(source, target);
+        });
+    }
+
     /** Copies within a space. */
     public void copy() {
         replace(change -> {
@@ -84,13 +98,18 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
 
     private void replace(Directory.Step step) {
         directory.run(replaced.isPresent() ? Action.REPLACE : Action.TRANSFER, to, caller, change -> {
-            if (isNewVersion()) {
-                Connection connection = change.connection();
-                toCondition.require(FileLookup.ifFile(connection, PathLookup.require(connection, to, caller)));
-            } else if (replaced.isPresent()) {
-                Trash.add(change, replaced.get(), toCondition);
-            }
+            removeReplaced(change);
             step.on(change);
         });
+    }
+
+    /** Checks the condition on the destination, and moves it to the trash unless it gets a new version. */
+    private void removeReplaced(Change change) throws SQLException {
+        if (isNewVersion()) {
+            Connection connection = change.connection();
+            toCondition.require(FileLookup.ifFile(connection, PathLookup.require(connection, to, caller)));
+        } else if (replaced.isPresent()) {
+            Trash.add(change, replaced.get(), toCondition);
+        }
     }
 }

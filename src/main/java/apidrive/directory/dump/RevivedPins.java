@@ -49,7 +49,8 @@ public final class RevivedPins {
                SET content = CASE content WHEN given.old THEN given.new ELSE content END,
                    pin = CASE pin WHEN given.old THEN given.new ELSE pin END
               FROM (SELECT ?::uuid AS new, ?::uuid AS old) AS given
-             WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = given.new), given.old)""";
+             WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = given.new LIMIT 1),
+                                      given.old)""";
 
     /** A pin to check. It has no root if it was deleted meanwhile, or if its bytes are in pieces. */
     record Due(UUID pin, boolean wasLost, Optional<ChunkId> root) {
@@ -110,7 +111,11 @@ public final class RevivedPins {
         directory.inTransactionByIndex(connection -> {
             int owners = 0;
             for (String statement : REPLACE_OWNER) {
-                owners += Sql.run(connection, statement, fresh, old);
+                int changed;
+                do {  // a move that the statement has waited for may have given the old pin to another space
+                    changed = Sql.run(connection, statement, fresh, old);
+                    owners += changed;
+                } while (changed > 0);
             }
             if (owners > 0) {
                 Sql.run(connection, REPLACE_IN_UPLOAD, fresh, old);

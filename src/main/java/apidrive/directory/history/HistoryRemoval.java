@@ -42,7 +42,7 @@ record HistoryRemoval(Duration restoreWindow) {
     /** Many clients create a file empty. Restoring only that version would look like a success. */
     private static final String DELETE_EMPTY = """
             DELETE FROM directory.version WHERE space = ? AND entry = ?
-               AND (SELECT size = 0 FROM directory.content WHERE content = version.content)
+               AND (SELECT size = 0 FROM directory.content WHERE content = version.content LIMIT 1)
             RETURNING content""";
     private static final String NOTE_CUT = "UPDATE directory.space SET history_cut_at = ? WHERE space = ?";
 

@@ -27,7 +27,7 @@ public final class Quota {
                     SELECT space, entry, version IS NULL FROM directory.entry
                      WHERE space = below.space AND parent = below.entry ORDER BY key OFFSET 0) AS child
                  WHERE is_folder)
-            SELECT COALESCE(sum((SELECT size FROM directory.content WHERE content = counted.content)), 0)
+            SELECT COALESCE(sum((SELECT size FROM directory.content WHERE content = counted.content LIMIT 1)), 0)
               FROM (SELECT DISTINCT space, entry FROM below) AS once,
                    LATERAL (SELECT content FROM directory.version
                              WHERE space = once.space AND entry = once.entry AND retired_at IS NULL

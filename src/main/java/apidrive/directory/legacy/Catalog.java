@@ -60,6 +60,7 @@ public final class Catalog {
                           JOIN directory.piece USING (space, piece_set) JOIN directory.store USING (store)
                          WHERE ? AND version.space = chosen.space AND version.entry = chosen.entry
                            AND version.version = chosen.version AND state = 'active'
+                           AND COALESCE(store.space, chosen.space) = chosen.space
                          GROUP BY 1) AS counts) AS pieces,
                    EXISTS (SELECT FROM directory.version
                             WHERE space = chosen.space AND entry = chosen.entry AND version < chosen.version

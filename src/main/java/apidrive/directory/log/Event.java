@@ -11,9 +11,12 @@ import apidrive.directory.Action;
  *
  * @param target the file or folder; for a move or copy, the new one
  * @param source where a move or copy came from, in the same space
- * @param detail the recipient and rights of a share, or the name of a tag
+ * @param detail the recipient and rights of a share, the name of a tag, or {@link #OTHER_SPACE}
  */
 public record Event(Action action, EntryPath target, Optional<EntryPath> source, Optional<String> detail) {
+    /** The detail of a move from or to another space. It has no name, because a reader may not know that space. */
+    public static final String OTHER_SPACE = "another space";
+
     private static final int ABBREVIATED_BYTES = 255;  // with its row, less than the 512 bytes of a public entry
     private static final String ELLIPSIS = "…";
 

@@ -49,9 +49,9 @@ record Effects(Map<OriginKind, String> statements) {
                    AND NOT EXISTS (SELECT FROM directory.released_pin WHERE pin = moved.pin)
                    AND EXISTS (SELECT FROM directory.piece JOIN suspended USING (store)
                                 WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set))
-                RETURNING moved.space, moved.piece_set, pending.due_at)
+                RETURNING moved.content, moved.pin, pending.due_at)
             UPDATE directory.piece_set AS moved SET release_at = kept.due_at FROM kept
-             WHERE (moved.space, moved.piece_set) = (kept.space, kept.piece_set)""",
+             WHERE (moved.content, moved.pin) = (kept.content, kept.pin) AND state = 'active'""",
             STORAGE_POLICY, """
             WITH suspended AS (
                 UPDATE directory.origin SET saved = jsonb_build_object('Location', location, 'DataPieces', data_pieces,

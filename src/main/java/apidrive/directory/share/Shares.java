@@ -48,9 +48,9 @@ public final class Shares {
 
     /** From one space to one account or group. A recipient's search and WebDAV visit each share. */
     private static final int MAX_PER_RECIPIENT = 1_000;
-    private static final String COUNT_OTHERS = """
-            SELECT count(*) FROM directory.share WHERE subject = ? AND space = ? AND entry <> ?
-               AND subject LIKE 'account %'""";
+    private static final String TOO_MANY = """
+            SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject LIKE 'account %'
+             GROUP BY subject HAVING count(*) > ?""";
     /** Locks like {@link Origins#lockAccount}, so that a removal from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
             SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR NO KEY UPDATE""";
@@ -195,7 +195,7 @@ public final class Shares {
 
     /** Deletes a share. Throws NOT_FOUND if it does not exist, or if the caller may not share in its space. */
     public void delete(UUID id, Caller caller) {
-        database.inTransactionByIndex(connection -> {
+        boolean hasMoved = database.inTransactionByIndex(connection -> {
             Optional<Share> share = Sql.first(connection, BY_ID, Share::of, id);
             if (share.isEmpty() || !mayShare(connection, owner(connection, share.get().path()), caller)) {
                 throw NOT_FOUND.because("you have no share " + id);
@@ -206,8 +206,11 @@ public final class Shares {
                 ChangeTable.add(connection, caller, directory.now(),
                         List.of(Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share.get()))));
             }
-            return null;
+            return Sql.first(connection, BY_ID, row -> true, id).isPresent();
         });
+        if (hasMoved) {
+            delete(id, caller);  // another transaction moved it to another space meanwhile
+        }
     }
 
     /** Deletes the shares that an account created in spaces where it may no longer share. */
@@ -253,11 +256,6 @@ public final class Shares {
         if (subject.equals(owner)) {
             throw MALFORMED.because("the owner of the space has all rights already");
         }
-        if (Sql.first(connection, COUNT_OTHERS, row -> row.getLong(1), subject, found.space(), found.last())
-                .orElseThrow() >= MAX_PER_RECIPIENT) {
-            throw QUOTA_EXCEEDED.because("this person or group has " + MAX_PER_RECIPIENT + " shares from this space "
-                    + "already; share a folder instead, or end some shares");
-        }
         UUID id = UUID.randomUUID();
         EntryRows.lockForAnnotation(connection, found);  // so that each share finds the one that it replaces
         Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
@@ -267,6 +265,7 @@ public final class Shares {
                 link.map(Share.Link::encryptedSecret).orElse(null),
                 link.flatMap(Share.Link::passwordHash).orElse(null),
                 link.flatMap(Share.Link::maxDownloads).orElse(null));
+        requireFewEnough(connection, found.space(), List.of(subject));
         Origins.record(connection, new Origins.Target(OriginKind.SHARE, id, Optional.of(found.space())),
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
@@ -275,14 +274,24 @@ public final class Shares {
         return share;
     }
 
+    /** Throws QUOTA_EXCEEDED if one of these subjects now has too many shares from the space. */
+    public static void requireFewEnough(Connection connection, int space, List<String> subjects) throws SQLException {
+        if (Sql.first(connection, TOO_MANY, row -> true, connection.createArrayOf("text", subjects.toArray()), space,
+                MAX_PER_RECIPIENT).isPresent()) {
+            throw QUOTA_EXCEEDED.because("this person or group has " + MAX_PER_RECIPIENT + " shares from this space "
+                    + "already; share a folder instead, or end some shares");
+        }
+    }
+
     /** Returns the subject of the account or group that owns the space. */
-    private static String owner(Connection connection, FilePath path) throws SQLException {
+    public static String owner(Connection connection, FilePath path) throws SQLException {
         return Sql.first(connection, OWNER, row -> Subjects.account(row.getObject(1, UUID.class)), path.space())
                 .orElseThrow(() -> FORBIDDEN.because("files in a public space cannot be shared; send their URL, or "
                         + "copy them to your own space"));
     }
 
-    private static boolean mayShare(Connection connection, String owner, Caller caller) throws SQLException {
+    /** Whether the caller may create and end shares in the space of this {@link #owner}. */
+    public static boolean mayShare(Connection connection, String owner, Caller caller) throws SQLException {
         if (caller.account().isEmpty()) {
             return caller.isAdministrator();
         }

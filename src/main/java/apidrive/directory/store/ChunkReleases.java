@@ -70,7 +70,8 @@ public final class ChunkReleases {
                 } else {
                     Sql.run(connection, SET_RELEASE, null, due.space(), due.set());
                     // downloads that began on the chunks get time to end
-                    PendingReleases.add(connection, Deleted.withoutPayer(due.pin()), now.plus(minRetention()));
+                    PendingReleases.addUnlessShared(connection, Deleted.withoutPayer(due.pin()),
+                            now.plus(minRetention()));
                 }
             }
             return sets.size();

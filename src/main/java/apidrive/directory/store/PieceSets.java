@@ -2,7 +2,9 @@ package apidrive.directory.store;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
+import java.sql.Array;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +30,10 @@ import apidrive.common.wire.Digest;
 public final class PieceSets {
     /** A writer that stores no stripe for this long has probably crashed, and another may take over. */
     static final Duration CLAIM = Duration.ofMinutes(2);
+    private static final String SPACE_BY_NAME = "(SELECT space FROM directory.space WHERE name = ?)";
     private static final String CONTENT = """
-            SELECT space, root FROM directory.content WHERE content = ? AND aes_key IS NOT NULL""";
+            SELECT space, root FROM directory.content
+             WHERE content = ? AND aes_key IS NOT NULL AND space = %s""".formatted(SPACE_BY_NAME);
     /** Keeps the content from being deleted, and lets only one transaction at a time change its sets. */
     private static final String LOCK_CONTENT =
             "SELECT FROM directory.content WHERE space = ? AND content = ? FOR NO KEY UPDATE";
@@ -41,7 +45,15 @@ public final class PieceSets {
             RETIRE + "space = ? AND pin = ? AND state = 'active' RETURNING release_at IS NOT NULL";
     private static final String RETIRE_WRITING = RETIRE + "space = ? AND piece_set = ? AND state = 'writing'";
     private static final String RETIRE_ABANDONED = RETIRE + "state = 'writing' AND due_at < ?";
-    private static final String RETIRE_CONTENTS = RETIRE + "content = ANY (?) AND state <> 'retired'";
+    /** A backup from before the deletion may need chunks that another space is about to replace by pieces. */
+    private static final String RETIRE_CONTENTS = """
+            WITH given AS (SELECT ?::integer AS space, ?::uuid[] AS contents, ?::timestamptz AS due_at),
+            postponed AS (
+                UPDATE directory.piece_set AS other SET release_at = given.due_at FROM given
+                 WHERE content = ANY (contents) AND other.space <> given.space AND state = 'active'
+                   AND COALESCE(release_at, 'infinity') < given.due_at)
+            UPDATE directory.piece_set AS own SET state = 'retired', due_at = given.due_at FROM given
+             WHERE content = ANY (contents) AND own.space = given.space AND state <> 'retired'""";
     private static final String CLAIM_SET = """
             INSERT INTO directory.piece_set (space, piece_set, content, pin, root, location, data_pieces,
                                              parity_pieces,
@@ -66,10 +78,30 @@ public final class PieceSets {
     private static final String ACTIVATE = """
             UPDATE directory.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
+    /** The locks keep the chunks from being released, and the pieces from being replaced, before the commit. */
+    private static final String SHARE = """
+            WITH given AS (SELECT ?::integer AS source, ?::integer AS target),
+            locked AS MATERIALIZED (
+                SELECT found.*, gen_random_uuid() AS copy FROM given, unnest(?::uuid[]) AS moved (id), LATERAL (
+                       SELECT * FROM directory.piece_set
+                        WHERE content = id AND space = source AND state = 'active' FOR SHARE) AS found),
+            sets AS (
+                INSERT INTO directory.piece_set (space, piece_set, content, pin, root, size, location, data_pieces,
+                                                 parity_pieces, is_fixed, is_moved_in, state)
+                SELECT target, copy, content, pin, root, size, location, data_pieces, parity_pieces, false, true, state
+                  FROM given, locked WHERE release_at IS NULL),
+            pieces AS (
+                INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
+                                            verified_at)
+                SELECT target, copy, found.* FROM given, locked, LATERAL (
+                       SELECT stripe, number, size, sha256, store, key, is_damaged, verified_at FROM directory.piece
+                        WHERE space = source AND piece_set = locked.piece_set FOR SHARE) AS found
+                 WHERE release_at IS NULL)
+            SELECT sum(1 + data_pieces + parity_pieces) FROM locked WHERE release_at IS NULL""";
     private static final String ACTIVE = """
             SELECT %s, size FROM directory.piece_set
-             WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL LIMIT 1"""
-            .formatted(PieceSet.COLUMNS);
+             WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL AND space =
+            """.formatted(PieceSet.COLUMNS);
     private static final String COMPLETE = """
             SELECT %s, size, root FROM directory.piece_set WHERE content = ? AND size IS NOT NULL
                AND substr(root, 1, 4) = ? ORDER BY state = 'active' DESC, due_at DESC""".formatted(PieceSet.COLUMNS);
@@ -87,15 +119,20 @@ public final class PieceSets {
     }
 
     /** Returns the object of a private content. Throws FILE_NOT_FOUND. */
-    public Movable object(UUID content) {
+    public Movable object(String space, UUID content) {
         return database.first(CONTENT, row -> new Movable(row.getInt(1), content, content, Digest.ofBytes(
-                row.getBytes(2))), content).orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
+                row.getBytes(2))), content, space).orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
     }
 
     /** Returns the set that serves the reads of this object of a content; empty if the object is in chunks. */
-    public Optional<Active> active(UUID content, Digest root) {
-        return database.first(ACTIVE, row -> new Active(PieceSet.read(row), row.getLong("size")), content,
-                root.bytes());
+    public Optional<Active> active(String space, UUID content, Digest root) {
+        return database.first(ACTIVE + SPACE_BY_NAME, PieceSets::active, content, root.bytes(), space);
+    }
+
+    /** Returns the set that serves the reads of an object; empty if the object is in chunks. */
+    public Optional<Active> active(Movable object) {
+        return database.first(ACTIVE + "?", PieceSets::active, object.content(), object.root().bytes(),
+                object.space());
     }
 
     /** Returns all sets of an object that were ever complete: the active one, then the retired ones. */
@@ -103,7 +140,7 @@ public final class PieceSets {
         List<Active> sets = new ArrayList<>();
         database.run(connection -> Sql.each(connection, COMPLETE, row -> {
             if (ChunkId.of(Digest.ofBytes(row.getBytes("root"))).equals(root)) {
-                sets.add(new Active(PieceSet.read(row), row.getLong("size")));
+                sets.add(active(row));
             }
         }, content, Arrays.copyOf(root.toRfc(), Integer.BYTES)));
         return sets;
@@ -161,24 +198,39 @@ public final class PieceSets {
             Instant windowEnd = now.plus(restoreWindow);
             boolean hasChunks = Sql.first(connection, RETIRE_ACTIVE, row -> row.getBoolean(1), windowEnd,
                     object.space(), object.pin()).orElse(true);
-            if (restoreWindow.isZero()) {
-                PendingReleases.add(connection, Deleted.withoutPayer(object.pin()), now);
-            }
             Instant releaseAt = hasChunks && !restoreWindow.isZero() ? windowEnd : null;
-            return Sql.run(connection, ACTIVATE, size, releaseAt, set.space(), set.id()) == 1;
+            boolean isActive = Sql.run(connection, ACTIVATE, size, releaseAt, set.space(), set.id()) == 1;
+            if (restoreWindow.isZero()) {
+                PendingReleases.addUnlessShared(connection, Deleted.withoutPayer(object.pin()), now);
+            }
+            return isActive;
         });
     }
 
     /** Retires the sets of deleted contents, in the transaction that has deleted them. */
-    public static void retire(Connection connection, Collection<UUID> contents, Instant deleteAt) throws SQLException {
+    public static void retire(Connection connection, int space, Collection<UUID> contents, Instant deleteAt)
+            throws SQLException {
         if (!contents.isEmpty()) {
-            Sql.run(connection, RETIRE_CONTENTS, deleteAt, connection.createArrayOf("uuid", contents.toArray()));
+            Sql.run(connection, RETIRE_CONTENTS, space, connection.createArrayOf("uuid", contents.toArray()),
+                    deleteAt);
         }
+    }
+
+    /**
+     * Gives the space {@code to} sets with the pieces that {@code from} has of these contents, unless their chunks
+     * still exist. A piece is deleted in its store when no space has it any more. Returns the rows that this costs.
+     */
+    public static int share(Connection connection, int from, int to, Array contents) throws SQLException {
+        return Sql.first(connection, SHARE, row -> row.getInt(1), from, to, contents).orElseThrow();
     }
 
     /** Locks an unfinished set until the transaction ends; returns false if it is no longer unfinished. */
     static boolean extendClaim(Connection connection, PieceSet set, Instant now) throws SQLException {
         return Sql.run(connection, POSTPONE, now.plus(CLAIM), null, set.space(), set.id()) == 1;
+    }
+
+    private static Active active(ResultSet row) throws SQLException {
+        return new Active(PieceSet.read(row), row.getLong("size"));
     }
 
     private static boolean lock(Connection connection, Movable object) throws SQLException {

@@ -53,7 +53,7 @@ public final class Pieces {
                  ORDER BY 2, 3 LIMIT ?) AS found USING (space, piece_set)
              ORDER BY piece_set, stripe""".formatted(PieceSet.COLUMNS);
     private static final String COUNT_INTACT =
-            "SELECT count(*) FROM directory.piece WHERE store = ? AND verified_at < ? AND NOT is_damaged";
+            "SELECT count(DISTINCT key) FROM directory.piece WHERE store = ? AND verified_at < ? AND NOT is_damaged";
     private static final String EXPIRE = """
             UPDATE directory.piece SET verified_at = 'epoch'
              WHERE (store, key) IN (SELECT store, key FROM directory.piece
@@ -156,7 +156,7 @@ public final class Pieces {
         int changed;
         do {
             changed = database.update(EXPIRE, store, space.orElse(null), now, EXPIRE_BATCH);
-        } while (changed == EXPIRE_BATCH);
+        } while (changed >= EXPIRE_BATCH);  // two spaces may have one piece
     }
 
     /** Counts the undamaged pieces of a store that were last verified before this time. */

@@ -27,6 +27,8 @@ public final class StoragePolicies {
     private static final String SPACES = """
             SELECT space FROM directory.storage_policy
              UNION
+            SELECT space FROM directory.piece_set WHERE is_moved_in AND state = 'active'
+             UNION
             SELECT space.space FROM directory.store JOIN directory.space ON space.space = store.space
              WHERE is_suspended
              UNION
@@ -53,7 +55,7 @@ public final class StoragePolicies {
                 (SELECT space, content, pin, root, size, stored_at FROM directory.part
                   WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)
                  ORDER BY pin LIMIT ?)
-            SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed,
+            SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed, is_moved_in,
                    location, data_pieces, parity_pieces, %s AS is_suspended
               FROM page LEFT JOIN directory.piece_set
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
@@ -119,7 +121,7 @@ public final class StoragePolicies {
         });
     }
 
-    /** Returns the numbers of the spaces that have set a policy, or may have pieces in a suspended store. */
+    /** Returns the numbers of the spaces that have set a policy, or may have pieces that cannot stay. */
     public List<Integer> spaces() {
         return database.rows(SPACES, row -> row.getInt(1));
     }
@@ -173,6 +175,10 @@ public final class StoragePolicies {
         }
         Optional<Layout> current = row.getString("location") == null ? Optional.empty()
                 : Optional.of(PieceSet.layout(row));
+        if (row.getBoolean("is_moved_in") && current.orElseThrow().location() != Location.SERVERS) {
+            // The layout may be right, but the stores may belong to the other space.
+            return new Candidate(object, Optional.of(policy.get().layoutFor(row.getLong("size"))));
+        }
         return new Candidate(object, policy.get().target(row.getLong("size"),
                 Duration.between(Instants.instant(row, "stored_at"), now), current));
     }

@@ -31,11 +31,15 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
      * @param current empty while the content is in chunks
      */
     public Optional<Layout> target(long size, Duration age, Optional<Layout> current) {
-        Layout target = size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
+        Layout target = layoutFor(size);
         if (current.isPresent()) {
             return Optional.of(target).filter(other -> !other.equals(current.get()));
         }
         boolean isDue = size > 0 && age.compareTo(minAge) >= 0;
         return isDue && !target.isCopiesOnServers() ? Optional.of(target) : Optional.empty();
+    }
+
+    Layout layoutFor(long size) {
+        return size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
     }
 }

@@ -53,7 +53,8 @@ public final class Stores implements StoreSecrets {
     private static final String REPLACE_SECRETS = """
             UPDATE directory.store SET secrets = ?, failing_since = NULL, error = NULL
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer RETURNING name""";
-    private static final String SAMPLE = "SELECT key FROM directory.piece WHERE store = ? ORDER BY key LIMIT 5";
+    private static final String SAMPLE =
+            "SELECT DISTINCT key FROM directory.piece WHERE store = ? ORDER BY key LIMIT 5";
 
     /** A store to add. {@code zone} may be empty. */
     public record Draft(StoreAddress address, String name, String zone, Map<String, String> secrets) {

@@ -8,6 +8,8 @@ import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -126,6 +128,69 @@ class PrivateFilesTest {
     }
 
     @Test
+    void a_move_to_a_group_keeps_id_versions_and_link_and_stores_nothing() {
+        TestClient mia = memberOfGroup("mia", "band");
+        byte[] data = random(100_004);
+        mia.write(FILES + "mia/songs/a", "first");
+        mia.put(FILES + "mia/songs/a", data);
+        String id = id(mia, "mia/songs/a");
+        String link = link(mia, "mia", "songs/a");
+        String cursor = mia.ok("GET", "/api/drive/changes/band").text("Cursor").orElseThrow();
+
+        mia.ok("POST", FILES + "mia/songs/?move=songs/&space=band");
+
+        assertThat(id(mia, "band/songs/a")).isEqualTo(id);
+        assertThat(mia.read(FILES + "band/songs/a?version=1")).isEqualTo("first");
+        assertThat(stranger.get(link + "?download").bytes()).isEqualTo(data);
+        assertThat(node.directory().number("SELECT count(DISTINCT content) FROM directory.content "
+                + "JOIN directory.space USING (space) WHERE name IN ('mia', 'band')")).isEqualTo(2);
+        assertThat(mia.read("/api/drive/changes/band?cursor=" + cursor)).contains("\"move\"", "songs/");
+        assertThat(node.directory().texts("SELECT actor FROM directory.origin JOIN directory.space USING (space) "
+                + "WHERE name = 'band' AND kind = 'share'")).containsExactly("mia");
+    }
+
+    @Test
+    void webdav_moves_onto_a_folder_of_a_group_and_back() {
+        TestClient noa = memberOfGroup("noa", "choir");
+        TestClient dav = noa.signedOut().basic(TestAccounts.appPassword(noa));
+        noa.write(FILES + "noa/notes/a", "moved");
+        noa.write(FILES + "choir/notes/b", "replaced");
+        String id = id(noa, "noa/notes/a");
+        String link = link(noa, "noa", "notes/a");
+
+        dav.call("MOVE", "/dav/noa/notes/", new byte[0], "Destination", "/dav/choir/notes/").is(204);
+        assertThat(noa.status("GET", FILES + "choir/notes/b")).isEqualTo(404);
+        dav.call("MOVE", "/dav/choir/notes/a", new byte[0], "Destination", "/dav/noa/a").is(201);
+
+        assertThat(id(noa, "noa/a")).isEqualTo(id);
+        assertThat(stranger.read(link + "?download")).isEqualTo("moved");
+    }
+
+    @Test
+    void after_a_move_the_source_rewinds_to_a_copy_and_the_target_to_its_trash() {
+        TestClient pia = memberOfGroup("pia", "club");
+        byte[] data = random(100_005);
+        pia.put(FILES + "pia/plans/a", data);
+        String link = link(pia, "pia", "plans/a");
+        Instant before = Instant.now();
+        pia.ok("POST", FILES + "pia/plans/?move=plans/&space=club");
+
+        rewind(pia, "pia", before);
+
+        assertThat(pia.get(FILES + "pia/plans/a").bytes()).isEqualTo(data);
+        pia.write(FILES + "pia/plans/a", "only the copy changes");
+        assertThat(stranger.get(link + "?download").bytes()).isEqualTo(data);
+
+        rewind(admin, "club", before);
+
+        assertThat(pia.status("GET", FILES + "club/plans/a")).isEqualTo(404);
+        Document item = (Document) pia.ok("GET", FILES + "club/?trash")
+                .get("Entries", List.class).orElseThrow().get(0);
+        pia.ok("POST", FILES + "club/?restore=" + item.members().get("Number"));
+        assertThat(pia.get(FILES + "club/plans/a").bytes()).isEqualTo(data);
+    }
+
+    @Test
     void only_the_uploader_deletes_an_object() {
         Reply put = stranger.put("/api/drive/object", random(444));
         String object = put.header("Location");
@@ -181,5 +246,25 @@ class PrivateFilesTest {
     private static boolean isStoredPlain(byte[] data) {
         return node.database().number("SELECT count(*) FROM apidrive.chunk_data WHERE position('\\x"
                 + HexFormat.of().formatHex(data, 100, 132) + "' IN data) > 0") > 0;
+    }
+
+    private static TestClient memberOfGroup(String name, String group) {
+        TestClient person = invite(admin, name);
+        admin.ok("POST", "/api/admin/accounts", "Name", group, "IsGroup", true);
+        admin.ok("PUT", "/api/admin/accounts/" + group + "/members/" + name);
+        return person;
+    }
+
+    private static void rewind(TestClient owner, String space, Instant moment) {
+        owner.post(FILES + space + "/?rewind=" + moment).is(200);
+    }
+
+    private static String id(TestClient client, String file) {
+        return client.ok("GET", FILES + file + "?info").text("Id").orElseThrow();
+    }
+
+    private static String link(TestClient owner, String space, String file) {
+        return URI.create(owner.ok("POST", "/api/drive/shares", "Space", space, "Path", file).text("Url")
+                .orElseThrow()).getPath();
     }
 }

@@ -183,6 +183,8 @@ class LoginIT {
         ok("ada", "rm", "drive:@team/photos/cat");
         assertThat(ok("ada", "restore", "drive:@team/")).contains("drive:@team/photos/cat");
         ok("ada", "restore", "drive:@team/photos/cat");
+        ok("ada", "mv", "drive:@team/photos", "drive:/from-team");
+        ok("ada", "mv", "drive:/from-team", "drive:@team/photos");
         ok("ada", "mv", "drive:@team/photos", "drive:@public/");
 
         ok("bob", "cp", "-r", "drive:@public/photos", folder);

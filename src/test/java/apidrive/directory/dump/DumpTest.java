@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
@@ -69,6 +71,21 @@ class DumpTest {
         new Database(database.owner()).run(dump::load);
 
         assertThat(database.number("SELECT sum(bytes) FROM directory.owner_usage")).isEqualTo(7);
+    }
+
+    @Test
+    void a_revived_pin_is_replaced_in_both_spaces_that_use_it() {
+        UUID old = UUID.randomUUID();
+        UUID fresh = UUID.randomUUID();
+        database.execute("""
+                INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at)
+                SELECT space, '%s', hash, 1, substr(hash, 1, 20), hash, hash || hash, now()
+                  FROM generate_series(1, 2) AS space, sha256('') AS hash""".formatted(old));
+
+        new RevivedPins(new Database(database.runner())).replace(old, fresh, Instant.EPOCH);
+
+        assertThat(database.texts("SELECT content FROM directory.content")).containsExactly("" + fresh, "" + fresh);
+        assertThat(database.texts("SELECT pin FROM directory.pending_release")).containsExactly("" + old);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package apidrive.directory.move;
 
 import static apidrive.directory.Precondition.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import apidrive.directory.Listing;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
+import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
@@ -41,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 public abstract class RowsOnly {
     protected static final Audit.Actor ADMIN = new Audit.Actor("test", null);
     protected static final Duration WINDOW = Duration.ofDays(2);
+    protected static final Caller ADMINISTRATOR =
+            new Caller("test", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
 
     protected final TestDatabase database = TestDatabase.migrated();
     protected final Database runner = new Database(database.runner());
@@ -68,16 +72,24 @@ public abstract class RowsOnly {
     /** Writes a version for each size. Versions of equal size have equal bytes. */
     protected void put(Caller caller, String file, long... sizes) {
         for (long size : sizes) {
-            ObjectDigests digests = new ObjectDigests("0".repeat(40), "%064x".formatted(size), "0".repeat(128));
-            ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
-            directory.put(path(file), caller, NONE, new VersionDraft(directory.newPin(),
-                    new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE),
-                    Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), Map.of()));
+            directory.put(path(file), caller, NONE, draft(size, Optional.empty()));
         }
     }
 
+    VersionDraft draft(long size, Optional<String> multipartTag) {
+        ObjectDigests digests = new ObjectDigests("0".repeat(40), "%064x".formatted(size), "0".repeat(128));
+        ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
+        return new VersionDraft(directory.newPin(),
+                new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE),
+                Optional.of(new PrivateContent(encoding, "0".repeat(32), multipartTag)), Map.of());
+    }
+
     protected void move(Caller caller, String from, String to) {
-        directory.move(path(from), path(to), caller, NONE, true);
+        if (CrossSpaceMove.applies(path(from), path(to))) {
+            new CrossSpaceMove(path(from), path(to), NONE, true).run(directory, caller);
+        } else {
+            directory.move(path(from), path(to), caller, NONE, true);
+        }
     }
 
     /** Gives a person all rights. */
@@ -99,6 +111,32 @@ public abstract class RowsOnly {
 
     protected List<Trash.Item> items(Caller owner) {
         return trash.items(owner.name(), owner, 0, PageLimit.ofAnswer(100)).items();
+    }
+
+    /** Deletes everything in a space for good, also its trash. */
+    void empty(String space) {
+        listing.all(path(space + "/"), ADMINISTRATOR, "", false).toList()
+                .forEach(entry -> trash.add(path(space + "/" + entry.path()), ADMINISTRATOR, NONE));
+        trash.items(space, ADMINISTRATOR, 0, PageLimit.ofAnswer(100)).items()
+                .forEach(item -> trash.delete(space, item.number(), ADMINISTRATOR));
+        deleteExpiredTrash();
+    }
+
+    void deleteExpiredTrash() {
+        TrashCleanupJob job = new TrashCleanupJob(runner, WINDOW);
+        Duration pause;
+        do {
+            pause = job.step(directory.now());
+        } while (pause.toSeconds() < 1);
+    }
+
+    /** Setting the quota counts the bytes anew. */
+    void assertExactCounters() {
+        String counters = "SELECT concat_ws(' ', name, used, stored) FROM directory.space ORDER BY name";
+        List<String> before = database.texts(counters);
+        database.texts("SELECT name FROM directory.space WHERE account IS NOT NULL")
+                .forEach(name -> new Spaces(runner).setQuota(name, Optional.of(1_000L), ADMIN));
+        assertThat(before).isEqualTo(database.texts(counters));
     }
 
     protected long used(String space) {

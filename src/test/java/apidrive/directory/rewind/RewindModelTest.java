@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.FilePath;
@@ -34,7 +35,7 @@ class RewindModelTest extends RewindFixture {
 
     @Test
     void each_earlier_moment_can_be_seen_and_brought_back() {
-        new Spaces(runner).setQuota("ada", Optional.of(QUOTA), ADMIN);
+        Stream.of("ada", "bob").forEach(space -> new Spaces(runner).setQuota(space, Optional.of(QUOTA), ADMIN));
         buckets.create("ada", "versioned", ada);
         buckets.setVersioning("ada", "versioned", ada, true);
         for (int round = 0; round < Rounds.of(25, 250); round++) {
@@ -76,7 +77,7 @@ class RewindModelTest extends RewindFixture {
         FilePath any = path(random.nextInt(3) == 0 ? folder() : file);
         FilePath target = path(folder() + (any.isFolder() ? "d" + random.nextInt(2) + "/" : "f" + random.nextInt(3)));
         try {
-            switch (random.nextInt(12)) {
+            switch (random.nextInt(14)) {
                 case 0, 1, 2, 3 -> put(ada, file, 1 + random.nextInt(5));
                 case 4, 5, 6 -> directory.move(any, target, ada, NONE, true);
                 case 7 -> directory.copy(any, Optional.empty(), target, ada, NONE, true);
@@ -84,6 +85,7 @@ class RewindModelTest extends RewindFixture {
                 case 9 -> items(ada).stream().skip(random.nextInt(3)).limit(1)
                         .forEach(item -> trash.restore("ada", item.number(), ada));
                 case 10 -> directory.delete(path(folder()), ada, NONE, false);
+                case 11, 12 -> moveAwayAndBack(any, target);
                 default -> new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(
                         new ObjectKey("ada", "versioned", "f" + random.nextInt(3)), Optional.empty(), key -> { })),
                         ada);
@@ -92,6 +94,23 @@ class RewindModelTest extends RewindFixture {
             assertThat(impossible.problem().status()).isLessThan(500);
         }
         remember();
+    }
+
+    /** Bob changes a file or folder while he has it. Then it returns, or a file of it, or nothing. */
+    private void moveAwayAndBack(FilePath from, FilePath to) {
+        String away = "bob/" + moments.size() + (from.isFolder() ? "/" : "");
+        move(ADMINISTRATOR, "ada/" + from, away);
+        remember();
+        String file = from.isFolder() ? away + "f" + random.nextInt(3) : away;
+        switch (random.nextInt(6)) {
+            case 0 -> put(bob, file, 1 + random.nextInt(5));
+            case 1 -> move(bob, file, from.isFolder() ? away + "d0/f0" : away);
+            case 2 -> trash.add(path(file), bob, NONE);
+            case 3 -> move(ADMINISTRATOR, file, folder() + "f" + random.nextInt(3));
+            default -> put(bob, file, 1 + random.nextInt(5), 6);
+        }
+        remember();
+        move(ADMINISTRATOR, away, "ada/" + (random.nextBoolean() ? from : to));
     }
 
     private String folder() {

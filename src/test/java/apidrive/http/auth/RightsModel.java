@@ -58,6 +58,14 @@ final class RightsModel {
                 to + share.path().substring(from.length()), share.subject(), share.rights(), share.creator()));
     }
 
+    /** Before a move to another space: the mover becomes the creator of the shares that it could create there. */
+    void passShares(String mover, String from, String to) {
+        shares.removeIf(share -> contains(from, share.path())
+                && (!owns(mover, to) || to.startsWith(share.subject() + "/")));
+        shares.replaceAll(share -> !contains(from, share.path()) ? share
+                : new Share(share.id(), share.path(), share.subject(), share.rights(), mover));
+    }
+
     void delete(String deleted) {
         entries.keySet().removeIf(path -> contains(deleted, path));
         shares.removeIf(share -> contains(deleted, share.path()));

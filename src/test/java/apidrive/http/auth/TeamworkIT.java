@@ -168,13 +168,14 @@ class TeamworkIT {
         }
         String actor = pick(PEOPLE);
         String to = folder + "no" + step + (from.endsWith("/") ? "/" : "");
-        boolean isSameSpace = FileClients.space(from).equals(FileClients.space(to));
         boolean isRename = from.matches(Pattern.quote(folder) + "[^/]+/?");
         boolean isAllowed = model.allows(actor, from, "change")
                 && (isRename || model.allows(actor, from, "read", "delete") && model.allows(actor, to, "add"))
-                && (!isSameSpace || model.allows(actor, to, "see"));
+                && model.allows(actor, to, "see");
         if (send(actor, client -> client.canMove(from, to), client -> client.move(from, to), isAllowed).isPresent()) {
-            model.shares.removeIf(share -> !isSameSpace && RightsModel.contains(from, share.path()));
+            if (!FileClients.space(from).equals(FileClients.space(to))) {
+                model.passShares(actor, from, to);
+            }
             model.move(from, to);
         }
     }

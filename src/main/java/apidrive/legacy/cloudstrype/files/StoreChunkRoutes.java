@@ -44,7 +44,7 @@ record StoreChunkRoutes(FilesParts parts, FileBytes transfers, String service, L
         parts.storage().requireStores(call.account(), layout, call.caller());
         FileVersion version = transfers.upload(call, unfinished, body).current();
         try {
-            moveToStores(version, layout);
+            moveToStores(unfinished.space(), version, layout);
             parts.drive(call).move(unfinished, path(call, id), Precondition.NONE, true);
         } catch (RuntimeException e) {
             try {
@@ -58,9 +58,9 @@ record StoreChunkRoutes(FilesParts parts, FileBytes transfers, String service, L
     }
 
     /** Replaces the error, which may come from a shared store and name its address. */
-    private void moveToStores(FileVersion version, Layout layout) {
+    private void moveToStores(String space, FileVersion version, Layout layout) {
         try {
-            parts.mover().moveNow(version, layout);
+            parts.mover().moveNow(space, version, layout);
         } catch (ProblemException e) {
             throw e.problem() != STORE_UNAVAILABLE ? e : STORE_UNAVAILABLE.because("too few "
                     + location.description() + " are reachable and have free space; the chunk needs "

@@ -1,0 +1,88 @@
+package apidrive.directory.move;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.directory.Action;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.FolderRows;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Precondition;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.VisibleHistory;
+import apidrive.directory.history.Quota;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * One move from a private space to another, in one transaction that changes only rows. Ids, properties, shares and
+ * the versions that the mover may see go along. The source stays in the trash of its space with all its versions.
+ *
+ * @param to          the new path; a folder if {@code from} is one
+ * @param isOverwrite whether a file at the new path gets a new version; otherwise the move throws FILE_EXISTS
+ */
+public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
+    /** Whether a move between these paths needs this class. */
+    public static boolean applies(FilePath from, FilePath to) {
+        return !from.space().equals(to.space()) && !from.isPublic() && !to.isPublic();
+    }
+
+    /** Throws like {@link Directory#move}, and SPACE_ENCRYPTED if either space is encrypted. */
+    public void run(Directory directory, Caller caller) {
+        directory.transfer(from, to, caller, this::run);
+    }
+
+    /** Moves as a part of a {@linkplain Directory#transfer change of both spaces}. */
+    public void run(Change source, Change target) throws SQLException {
+        Change.Target moved = source.target(from);
+        moved.rights().require(from, Right.READ, Right.CHANGE, Right.DELETE);
+        condition.require(moved.current());
+        if (from.isFolder()) {
+            FolderRows.requireRights(source.connection(), moved, source.caller());
+        }
+        source.requireUnencrypted();
+        Found folder = target.destinationFolder(to);
+        target.requireUnencrypted();
+        Optional<Long> existing = EntryRows.find(target.connection(), folder.space(), folder.last(), to.key());
+        Event arrival = existing.isPresent() ? overwrite(target, moved, folder) : add(target, moved, folder);
+        source.leaveInTrash(moved);
+        source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
+        target.log(arrival.withDetail(Event.OTHER_SPACE));
+    }
+
+    private Event add(Change target, Change.Target moved, Found folder) throws SQLException {
+        Connection connection = target.connection();
+        folder.require(Right.ADD);
+        target.requireUnlocked(folder.space(), folder.path());
+        FolderRows.requirePathsFit(connection, moved.space(), moved.entry(), from, to);
+        Instant since = VisibleHistory.start(connection, PathLookup.require(connection, from, target.caller()),
+                target.caller(), Right.READ);
+        MovedTree tree = MovedTree.list(target, moved, since, folder, to.key());
+        MovedRows.write(tree);
+        MovedShares.move(tree);
+        tree.deleteList();
+        target.addUsed(Quota.usedBy(connection, folder.space(), tree.entry()));
+        return Event.of(Action.MOVE, EntryPath.of(folder, to.key(), tree.entry()));
+    }
+
+    /** The file in the target keeps its id and shares, as after a move within a space. */
+    private Event overwrite(Change target, Change.Target moved, Found folder) throws SQLException {
+        if (!isOverwrite || to.isFolder()) {
+            throw Change.exists(to);
+        }
+        FileVersion version = moved.current().orElseThrow();
+        SharedContents.add(target, moved.space(), folder.space(), List.of(version.content()));
+        return Event.of(Action.WRITE,
+                target.write(folder, to.key(), VersionDraft.of(version), Precondition.NONE).file());
+    }
+}

@@ -1,0 +1,69 @@
+package apidrive.directory.move;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.Change;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
+import apidrive.directory.right.Caller;
+import apidrive.directory.share.Shares;
+
+/**
+ * Moves the shares in a {@link MovedTree} if the mover may share in the target, and ends them otherwise. The mover
+ * becomes their creator and their origin. So they end when the mover leaves the target's group, and a reset of the
+ * mover's account suspends them.
+ */
+final class MovedShares {
+    private static final int ROWS = 3;  // of one share: right, share and origin
+    /** Waits for downloads that are being counted. Skips suspended shares, and those for the owner of the target. */
+    private static final String COPY = MovedTree.WITH_MOVED + """
+            , surviving AS (
+                SELECT target, moved.entry AS shared, found.* FROM moved, LATERAL (
+                       SELECT * FROM directory.right JOIN directory.share USING (space, entry, subject)
+                        WHERE space = source AND entry = old AND subject <> ? AND (may_see OR may_add)
+                          AND (ends_at IS NULL OR ends_at > now()) FOR UPDATE) AS found),
+            rights AS (
+                INSERT INTO directory.right (space, entry, subject, is_recursive, may_see, may_read, may_add,
+                                             may_change, may_delete, ends_at)
+                SELECT target, shared, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete,
+                       ends_at FROM surviving)
+            INSERT INTO directory.share (space, entry, subject, id, creator, created_at, secret, password,
+                                         max_downloads, downloads, sent)
+            SELECT target, shared, subject, id, ?::uuid, created_at, secret, password, max_downloads, downloads, sent
+              FROM surviving
+            RETURNING id, subject""";
+    private static final String DELETE = MovedTree.WITH_MOVED + """
+            DELETE FROM directory.right
+             WHERE space = (SELECT source FROM given) AND entry = ANY (ARRAY(SELECT old FROM moved))""";
+
+    private record Copied(UUID id, String subject) {
+    }
+
+    private MovedShares() {
+    }
+
+    /** Call it after the entries are written. Throws QUOTA_EXCEEDED if a recipient would have too many shares. */
+    static void move(MovedTree tree) throws SQLException {
+        Change target = tree.target();
+        Connection connection = target.connection();
+        Caller mover = target.caller();
+        int space = tree.folder().space();
+        String owner = Shares.owner(connection, tree.folder().path());
+        if (Shares.mayShare(connection, owner, mover)) {
+            List<Copied> copied = Sql.rows(connection, COPY, row -> new Copied(row.getObject(1, UUID.class),
+                    row.getString(2)), tree.values(owner, mover.account().orElse(null)));
+            Shares.requireFewEnough(connection, space, copied.stream().map(Copied::subject).distinct().toList());
+            for (Copied share : copied) {
+                Origins.record(connection, new Origins.Target(OriginKind.SHARE, share.id(), Optional.of(space)),
+                        mover.actor());
+            }
+            target.rows().add(ROWS * copied.size());
+        }
+        Sql.run(connection, DELETE, tree.values());
+    }
+}
