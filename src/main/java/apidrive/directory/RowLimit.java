@@ -75,7 +75,7 @@ final class RowLimit {
 
     private static void require(Change change, String space, Action action, RowUsage usage) throws SQLException {
         if (action == Action.REWIND) {
-            return;  // it must finish; its start has checked the reserve
+            return;  // a batch must not fail; it has checked the rows before
         }
         boolean isDeletion = action == Action.TRASH || action == Action.DELETE || action == Action.PURGE;
         usage.requireOwnerFrom(isDeletion ? OTHERS_DELETE : RowUsage.OTHERS_ADD, change.connection(), space,

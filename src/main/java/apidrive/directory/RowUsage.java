@@ -27,6 +27,8 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
     static final double OTHERS_ADD = 0.9;
     /** The multiple of the limit up to which deletions, restores and rewinds may add rows. */
     static final int WITH_RESERVE = 2;
+    /** The multiple of the limit at which a running rewind gives up. Only very long paths take it there. */
+    private static final int END_OF_REWIND = 4;
     /** The columns that {@link #of} reads, for a query on {@code directory.space LEFT JOIN directory.row_usage}. */
     public static final String COLUMNS = """
             COALESCE(counted + added, 0) AS row_bytes, row_limit,
@@ -61,6 +63,11 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
         if (find(connection, space).hasReached(WITH_RESERVE)) {
             throw exceeded();
         }
+    }
+
+    /** Whether a space has so many rows that a rewind must skip its further steps. */
+    public static boolean endsRewind(Connection connection, String space) throws SQLException {
+        return find(connection, space).hasReached(END_OF_REWIND);
     }
 
     /** Adds to the estimate, and returns the new one. Locks the row of the estimate until the transaction ends. */

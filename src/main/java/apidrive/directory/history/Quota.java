@@ -57,6 +57,8 @@ public final class Quota {
             UPDATE directory.space SET used = used + ?, stored = stored + ?, parts = parts + ?
              WHERE name = ? AND quota IS NOT NULL
             RETURNING used + directory.used_outside(account) > quota, parts > quota""";
+    private static final String BEYOND_RESERVE =
+            "SELECT FROM directory.space WHERE space = ? AND stored - quota > 2.0 * %s".formatted(History.BUDGET);
 
     /**
      * What a transaction adds, in bytes; negative if it frees them.
@@ -124,6 +126,17 @@ public final class Quota {
     /** Adds to the counters of a private space, also beyond its quota. Call this last, like {@link #add}. */
     public static void addUnchecked(Connection connection, String space, Growth growth) throws SQLException {
         Sql.rows(connection, ADD, row -> row, growth.used(), growth.stored(), growth.parts(), space);
+    }
+
+    /**
+     * Throws QUOTA_EXCEEDED if files and history together exceed the quota and twice the budget of the history. An
+     * owner could otherwise delete, upload and rewind without end.
+     */
+    public static void requireReserve(Connection connection, int space) throws SQLException {
+        if (Sql.first(connection, BEYOND_RESERVE, row -> true, space).isPresent()) {
+            throw QUOTA_EXCEEDED.because("files and history together are far larger than the quota; delete files, "
+                    + "or ask an administrator for more space");
+        }
     }
 
     /** The error for a file that does not fit into the quota. */

@@ -19,6 +19,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FolderRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.RowUsage;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.rewind.BatchRows.Row;
 
@@ -62,7 +63,8 @@ final class Batch {
         List<Step> next = Sql.rows(connection, NEXT, Step::of, space, rewind.startedAt());
         List<Step> steps = next.stream().takeWhile(step -> step.isLike(next.get(0))).toList();
         if (!steps.isEmpty()) {
-            int succeeded = switch (steps.get(0).kind()) {
+            boolean isFull = RowUsage.endsRewind(connection, rewind.path().space());
+            int succeeded = isFull ? 0 : switch (steps.get(0).kind()) {
                 case LEAVE, PLACE -> move(steps);
                 case TRASH -> trash(steps);
                 case REVERT -> revert(steps);

@@ -23,6 +23,36 @@ import apidrive.directory.right.Caller;
  * @param target  where the earlier folder goes, with the entries that exist along that path
  */
 record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Found target) {
+    /** A comparison writes about seven times its paths to temporary files. Enough for over a million files. */
+    private static final long MAX_PATH_BYTES = 500_000_000;
+
+    /** The bytes of all paths, earlier and present, that the comparison {@code asked} builds. Keeps none of them. */
+    private static final String PATH_BYTES = """
+            WITH RECURSIVE walked (entry, is_folder, bytes, depth) AS (
+                SELECT earlier, true, octet_length(asked.path), names
+                 UNION ALL
+                SELECT child.entry, right(child.key, 1) = '/', bytes + octet_length(child.key), depth + 1
+                  FROM walked, LATERAL (
+                       SELECT entry, key FROM directory.placement
+                        WHERE space = asked.space AND parent = walked.entry AND since <= moment AND until > moment
+                        ORDER BY key OFFSET 0) AS child
+                 WHERE is_folder AND depth <= %d),
+            compared AS (
+                SELECT entry FROM walked
+                 UNION
+                SELECT child.entry FROM walked, LATERAL (
+                       SELECT entry FROM directory.entry
+                        WHERE space = asked.space AND parent = walked.entry ORDER BY key OFFSET 0) AS child
+                 WHERE is_folder),
+            folders AS (
+                SELECT folder, count(*) AS children FROM compared, LATERAL (
+                       SELECT parent AS folder FROM directory.placement
+                        WHERE space = asked.space AND entry = compared.entry
+                          AND (until = 'infinity' OR since <= moment AND until > moment) OFFSET 0) AS placed
+                 GROUP BY folder)
+            SELECT (SELECT sum(bytes) FROM walked) + COALESCE(sum(children * octet_length(found.path)), 0)
+              FROM folders, directory.locate(asked.space, folder) AS found""".formatted(FilePath.MAX_NAMES);
+
     /**
      * Begins a statement with the {@link #parameters}. Its table {@code difference} has a row for each entry that was
      * in the folder (with a {@code path}), and for each other entry that is in one of those now (without).
@@ -38,10 +68,13 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
      * <p>The planner never runs a FULL JOIN as a nested loop, which would be quadratic with old statistics.
      */
     static final String WITH_DIFFERENCE = """
-            WITH RECURSIVE given AS (
+            WITH RECURSIVE asked AS (
                 SELECT ?::integer AS space, ?::timestamptz AS moment, ?::bigint AS earlier, ?::bigint AS present,
                        ?::bigint[] AS above, ?::bigint AS parent, ?::text COLLATE "C" AS key,
                        ?::text COLLATE "C" AS path, ?::integer AS names),
+            given AS MATERIALIZED (
+                SELECT * FROM asked
+                 WHERE (%5$s) <= (SELECT LEAST(row_limit, %6$d) FROM directory.space WHERE space = asked.space)),
             past (entry, parent, key, path, names, is_shared) AS (
                 SELECT earlier, parent, key, path, names, %1$s FROM given WHERE earlier IS NOT NULL
                  UNION ALL
@@ -104,10 +137,12 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
                                           OFFSET 0)) AS back ON true
                  WHERE COALESCE(located.key, now_key) <> '/')
             """.formatted(isShared("ANY (above || earlier)"), isShared("child.entry"), isShared("ANY (there.entries)"),
-            FilePath.MAX_NAMES);
+            FilePath.MAX_NAMES, PATH_BYTES, MAX_PATH_BYTES);
     /** A query on {@link #WITH_DIFFERENCE} for why the rewind is impossible; see {@link #refusal}. */
     static final String OBSTACLES = """
             SELECT 'loop' AS obstacle FROM difference, given WHERE entry = ANY (above)
+             UNION
+            SELECT 'size' WHERE NOT EXISTS (SELECT FROM given)
              UNION
             SELECT 'length' FROM difference
              WHERE to_key <> '' AND (names > %d OR octet_length(rtrim(difference.path, '/')) > %d)"""
@@ -151,6 +186,9 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
 
     /** The error for a row of {@link #OBSTACLES}. */
     static RuntimeException refusal(String obstacle) {
+        if (obstacle.equals("size")) {
+            return MALFORMED.because("the paths in this folder are too many or too long; rewind the folders in it");
+        }
         return MALFORMED.because((obstacle.equals("loop") ? "this folder is now inside one that it contained then"
                 : "some paths would become too long, because this folder has moved since")
                 + "; rewind a folder above it");

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
@@ -25,6 +26,7 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.PathLookup;
 import apidrive.directory.RowUsage;
+import apidrive.directory.history.Quota;
 import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
@@ -40,6 +42,7 @@ import apidrive.directory.right.Caller;
 public final class Rewinds {
     /** A comparison reads the whole folder, about 30,000 files a second. */
     private static final Duration MAX_COMPARISON = Duration.ofMinutes(10);
+    private static final int MAX_COMPARISONS = 2;  // each can have some GB of temporary files
     /** How long the request itself runs steps, so that a small rewind has ended when the client gets its answer. */
     private static final Duration IN_REQUEST = Duration.ofSeconds(3);
 
@@ -64,9 +67,10 @@ public final class Rewinds {
                         UNION ALL
                        SELECT 'revert', 0, entry, NULL, NULL, version FROM difference WHERE is_reverted)
                        AS steps (kind, depth, entry, parent, key, version)
+                 WHERE NOT EXISTS (%1$s)
                 RETURNING number)
-            UPDATE directory.rewind SET steps = (SELECT count(*) FROM planned) WHERE space = (SELECT space FROM given)
-            RETURNING steps, (SELECT min(obstacle) FROM (%s) AS obstacles)""".formatted(Comparison.OBSTACLES);
+            UPDATE directory.rewind SET steps = (SELECT count(*) FROM planned) WHERE space = (SELECT space FROM asked)
+            RETURNING steps, (SELECT min(obstacle) FROM (%1$s) AS obstacles)""".formatted(Comparison.OBSTACLES);
 
     @FunctionalInterface
     private interface Reading<T> {
@@ -75,6 +79,7 @@ public final class Rewinds {
 
     private final Directory directory;
     private final Database database;
+    private final Bulkhead comparisons = new Bulkhead(MAX_COMPARISONS, "other rewinds are being prepared");
 
     public Rewinds(Directory directory, Database database) {
         this.directory = directory;
@@ -106,22 +111,24 @@ public final class Rewinds {
 
     /** Returns what {@link #start} would change. */
     public Preview preview(FilePath folder, Instant moment, Caller caller, Preview.Query query) {
-        return read(folder, moment, caller, past -> TimeLimit.extend(past.connection(), MAX_COMPARISON,
-                same -> Preview.of(Comparison.of(past, folder, caller), query)));
+        return comparisons.run(() -> read(folder, moment, caller, past -> TimeLimit.extend(past.connection(),
+                MAX_COMPARISON, same -> Preview.of(Comparison.of(past, folder, caller), query))));
     }
 
     /**
      * Begins to rewind the folder that has or had this path, and runs its steps for a few seconds; {@link RewindJob}
      * runs the rest. Repeating the call meanwhile does no harm. Throws REWIND_RUNNING if the space has another rewind
-     * that has not finished, and QUOTA_EXCEEDED if the space has twice the rows that its limit allows.
+     * that has not finished, and QUOTA_EXCEEDED if the space has twice the rows that its limit allows, or
+     * {@linkplain Quota#requireReserve far too many bytes}.
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
         if (read(folder, moment, caller, past -> lacksParent(Comparison.of(past, folder, caller)))) {
             directory.createFolder(folder.parent(), caller);
         }
-        Rewind rewind = database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON,
-                same -> plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now)));
+        Rewind rewind = comparisons.run(() -> database.inTransactionByIndex(connection ->
+                TimeLimit.extend(connection, MAX_COMPARISON, same ->
+                        plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now))));
         long end = System.nanoTime() + IN_REQUEST.toNanos();
         try {
             while (!rewind.isFinished() && System.nanoTime() - end < 0) {
@@ -155,6 +162,7 @@ public final class Rewinds {
     private static Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
         Connection connection = past.connection();
         RowUsage.requireReserve(connection, folder.space());
+        Quota.requireReserve(connection, past.space());
         Comparison comparison = Comparison.of(past, folder, caller);
         if (Sql.run(connection, START, past.space(), folder.toString(), comparison.target().path().toString(),
                 past.moment(), now, caller.name(), caller.client(), caller.account().orElse(null)) == 0) {

@@ -3,6 +3,7 @@ package apidrive.directory.rewind;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.common.problem.Problem.REWIND_RUNNING;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.wire.NodeId;
 import apidrive.directory.Directory;
@@ -110,6 +112,43 @@ class RewindTest extends RewindFixture {
                 "revert pruned", "shared shared/secret");
         rewind("ada/", moment);
         assertThat(tree()).isEqualTo(Map.of("shared/", -1L, "shared/secret", 10L, "pruned", 10L));
+    }
+
+    @Test
+    void deleting_uploading_and_rewinding_cannot_multiply_the_quota() {
+        List<Instant> moments = Stream.of("a", "b", "c", "d").map(folder -> {
+            put(ada, "ada/" + folder + "/file", 900 + folder.charAt(0) - 'a');
+            Instant moment = directory.now();
+            trash.add(path("ada/" + folder + "/"), ada, NONE);
+            return moment;
+        }).toList();
+
+        assertThatThrownBy(() -> rewind("ada/a/", moments.get(0))).matches(QUOTA_EXCEEDED::matches);
+    }
+
+    @Test
+    void refuses_to_compare_paths_that_exceed_the_limit_on_rows() {
+        directory.createFolder(path("ada/top/0/"), ada);
+        for (int copy = 1; copy <= 11; copy++) {
+            directory.copy(path("ada/top/"), Optional.empty(), path("ada/copy/"), ada, NONE, false);
+            move(ada, "ada/copy/", "ada/top/" + copy + "/");
+        }
+        Instant moment = directory.now();
+        move(ada, "ada/top/", "ada/" + ("x".repeat(1_000) + "/").repeat(4));
+
+        assertThatThrownBy(() -> preview("ada/", moment)).hasMessageContaining("too many or too long");
+        assertThatThrownBy(() -> rewind("ada/", moment)).hasMessageContaining("too many or too long");
+    }
+
+    @Test
+    void skips_its_further_steps_at_four_times_the_limit_on_rows() {
+        put(ada, "ada/file", 10);
+        Instant moment = directory.now();
+        put(ada, "ada/file", 11);
+        Directory filling = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () ->
+                database.execute("UPDATE directory.row_usage SET added = 64000000"));
+
+        assertThat(new Rewinds(filling, runner).start(path("ada/"), moment, ada).skipped()).isEqualTo(1);
     }
 
     @Test
