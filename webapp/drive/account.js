@@ -8,7 +8,8 @@ import { isEncrypted, loadKeys } from './crypto/keyring.js';
 export const PUBLIC = 'public';
 
 /** `shares` are in the spaces of the account, `received` in those of others. */
-export const account = { name: null, isDrivePrivate: false, spaces: [], shares: [], received: [] };
+export const account = { name: null, isAdministrator: false, isDrivePrivate: false, spaces: [], shares: [],
+  received: [] };
 
 export async function loadAccount() {
   const [{ Spaces }, shares, received] = await Promise.all([send('GET', drive('account')), allShares('shares'),
@@ -21,7 +22,9 @@ export async function loadAccount() {
 /** Whether the item is in the space of the account or of one of its groups. */
 export const isOwn = ({ Space }) => account.spaces.some(({ Name }) => Name === Space);
 
-export const mayShare = (item) => isOwn(item) && !isEncrypted(item);
+export const mayShare = (item) => isOwn(item) && !isEncrypted(item) && !item.at;
+
+export const mayRewind = (item) => item.Space === account.name || (account.isAdministrator && isOwn(item));
 
 export const isReceived = (item) => !isOwn(item) && item.Space !== PUBLIC;
 

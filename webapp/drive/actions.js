@@ -4,7 +4,7 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { toast } from '../shared/toast.js';
-import { foldersAbove, isSame, may, mayShare } from './account.js';
+import { foldersAbove, isSame, may, mayRewind, mayShare } from './account.js';
 import { openActivity } from './activity.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
@@ -12,6 +12,7 @@ import { copy, deleteForever, move, rename, restore, share, trash } from './chan
 import { isEncrypted } from './crypto/keyring.js';
 import { openDetails } from './details.js';
 import { saveDecrypted } from './encrypted.js';
+import { openRewind } from './rewind/dialog.js';
 
 /** Returns groups of {label, icon, run, shortcut, isMenuOnly} for one or more items of a view. */
 export function actionsFor(items, view) {
@@ -21,6 +22,12 @@ export function actionsFor(items, view) {
   }
   const [first] = items;
   const isOne = items.length === 1;
+  const rewind = isOne && isFolder(first) && mayRewind(first)
+    && { label: 'Rewind', icon: 'rewind', isMenuOnly: true, run: () => openRewind(first, first.at) };
+  if (view.past) {
+    return [[!items.some(isFolder) && { label: 'Download', icon: 'download', run: () => saveEach(items) }, rewind]
+      .filter(Boolean)];
+  }
   const allow = (...rights) => items.every((item) => item.Path !== '' && rights.every((right) => may(right, item)));
   const isOneDownload = items.every((item) => may('read', item) && isSame(parentOf(item), parentOf(first)));
   const save = isEncrypted(first) ? !items.some(isFolder) && saveEach : download; // only the server makes zips
@@ -38,6 +45,7 @@ export function actionsFor(items, view) {
       run: () => openDetails(first) },
     isOne && may('see', first)
       && { label: 'Activity', icon: 'clock', isMenuOnly: true, run: () => openActivity(first) },
+    rewind,
   ], [
     allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
   ]].map((group) => group.filter(Boolean));
@@ -45,7 +53,7 @@ export function actionsFor(items, view) {
 
 async function saveEach(files) {
   for (const file of files) {
-    await saveDecrypted(file);
+    await (isEncrypted(file) ? saveDecrypted(file) : download([file]));
   }
 }
 

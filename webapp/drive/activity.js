@@ -2,19 +2,16 @@
 
 import { isFolder, nameOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { plural, sentence } from '../shared/format.js';
+import { exactTime, plural, sentence } from '../shared/format.js';
 import { button, openDialog } from '../shared/forms.js';
 import { account, titleOf } from './account.js';
 import { parentOf } from './address.js';
 import { activity } from './api.js';
-import { keyOf } from './crypto/keyring.js';
+import { plainPath } from './encrypted.js';
 
 const ROWS = 50;
 const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
-const UNREADABLE = '(unreadable name)';
-const dateAndTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 
-const timeOf = (text) => dateAndTime.format(new Date(text));
 const quoted = (item) => `“${titleOf(item)}”`;
 
 /** What the actor did. `it` names the file or folder. */
@@ -33,7 +30,7 @@ const DEEDS = new Map(Object.entries({
   delete: (it) => `deleted ${it} for good`,
   purge: (it) => `deleted ${it} from the trash`,
   prune: (it) => `deleted an earlier version of ${it}`,
-  rewind: (it, { Detail }) => `rewound ${it}${Date.parse(Detail) ? ` to ${timeOf(Detail)}` : ''}`,
+  rewind: (it, { Detail }) => `rewound ${it}${Date.parse(Detail) ? ` to ${exactTime(Detail)}` : ''}`,
   share: (it, { Detail }) => `shared ${it} ${recipientOf(Detail)}`,
   unshare: (it, { Detail }) => `stopped sharing ${it} ${recipientOf(Detail)}`,
   read: (it) => `opened ${it} as an administrator`,
@@ -80,9 +77,8 @@ async function findChanges(item, after) {
     rows.push(...page.Entries);
     next = page.Next;
   }
-  const key = keyOf(item);
   const place = async (path) => (path === null ? null
-    : { Space: item.Space, Path: key && path ? await key.decryptPath(path) ?? UNREADABLE : path });
+    : { Space: item.Space, Path: await plainPath(item.Space, path) });
   return { next, changes: await Promise.all(rows.map(async (row) =>
     ({ ...row, to: await place(row.Path), from: await place(row.OldPath) }))) };
 }
@@ -93,7 +89,7 @@ function line(change, item) {
   const deed = DEEDS.get(change.Action)?.(it, change) ?? `changed ${it}`;
   const folder = parentOf(subject);
   const isBelow = isFolder(item) && folder.Path.length > item.Path.length;
-  return el('li', {}, el('strong', {}, actorOf(change)), ` ${deed}`, el('small', {}, [timeOf(change.At),
+  return el('li', {}, el('strong', {}, actorOf(change)), ` ${deed}`, el('small', {}, [exactTime(change.At),
     isBelow && `in ${quoted(folder)}`, isFolder(subject) && change.Files > 0 && plural(change.Files, 'file')]
     .filter(Boolean).join(' · ')));
 }

@@ -1,6 +1,6 @@
 // The URL fragment names a view, and may name a file in it that is open or has the focus:
 // #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared
-// #recent   #trash   #trash/family   #trash/family/ID-OF-A-GROUP
+// #recent   #trash   #trash/family   #trash/family/ID-OF-A-GROUP   #past/TIME/mara/Photos/
 
 import { encodePath } from '../shared/http.js';
 
@@ -12,7 +12,7 @@ export function currentAddress() {
     show: parameters.get('show') };
 }
 
-export const folderHash = ({ Space, Path }) => `#files/${encodePath(`${Space}/${Path}`)}`;
+export const folderHash = ({ Space, Path, at }) => `#${encodePath(`${at ? `past/${at}` : 'files'}/${Space}/${Path}`)}`;
 
 export const trashHash = ({ Space, Group }) => `#trash/${encodePath(Space)}${Group ? `/${Group}` : ''}`;
 

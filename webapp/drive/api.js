@@ -1,5 +1,5 @@
 // Requests for files and folders. An item is an entry of a listing with its Space and Path, and a `key` that is
-// unique in its view.
+// unique in its view. An item with `at` stands for the file or folder as it was at that time.
 
 import { isFolder, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
@@ -8,26 +8,28 @@ import { isFragile } from '../shared/names.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
 import { isEncrypted } from './crypto/keyring.js';
-import { decryptEntries, stored } from './encrypted.js';
+import { decryptEntries, plainPath, stored } from './encrypted.js';
 
 const FOLDER_PAGE = 10_000; // entries; the most that may be asked for. A page also ends by its size
 const REFUSALS = [400, 414, 431]; // with which a web server refuses a path
 const TRASH_PAGE = 1_000;
 const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif)\b/;
 
-const ids = new Map(); // of the listed items whose paths are fragile, by urlOf
+const ids = new Map(); // of the listed items whose paths are fragile, by idKey
+const idKey = (item) => `${urlOf(item)} ${item.at}`;
 
 /** Names an item by its id if a web server may refuse its path. */
 export function fileUrl(item, query) {
-  const id = ids.get(urlOf(item));
-  return `${urlOf(id ? { ...item, Path: '' } : item)}?${Object.entries(id ? { ...query, id } : query)
+  const id = ids.get(idKey(item));
+  const parameters = { ...query, ...id && { id }, ...item.at && { at: item.at } };
+  return `${urlOf(id ? { ...item, Path: '' } : item)}?${Object.entries(parameters)
     .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
 }
 
 /** Lets fileUrl use the id of an item from a listing or a search. */
 export function rememberId(item) {
   if (isFragile(item.Path) && !isEncrypted(item)) {
-    ids.set(urlOf(item), item.Id);
+    ids.set(idKey(item), item.Id);
   }
 }
 
@@ -49,14 +51,14 @@ export async function listFolder(folder) {
     if (!isFragile(folder.Path) || !REFUSALS.includes(failure.status)) {
       throw failure;
     }
-    await listFolder(parentOf(folder)); // finds the id
+    await listFolder({ ...parentOf(folder), at: folder.at }); // finds the id
     return list();
   });
   const readable = await decryptEntries(folder, Entries, 'Name');
   const items = withoutFinderFiles(readable);
   for (const item of items) {
     const key = item.Kind === 'folder' ? `${item.Name}/` : item.Name;
-    Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, Rights });
+    Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, at: folder.at, Rights });
     rememberId(item);
   }
   return { items, Rights, Tag, unreadable: Entries.length - readable.length };
@@ -71,6 +73,10 @@ export async function listTrash(Space) {
 
 export const info = (file) => request('GET', file, { info: true });
 
+/** Resolves with the folder as it is now; if it is gone, with the nearest one above it. */
+export const nearestFolder = ({ Space, Path }) => info({ Space, Path }).then(() => ({ Space, Path }),
+  (failure) => (failure.status === 404 && Path !== '' ? nearestFolder(parentOf({ Space, Path })) : { Space, Path }));
+
 /** Resolves with a text that changes with anything in these spaces. */
 export const cursorOf = async (...spaces) => (await Promise.all(spaces
   .map((space) => send('GET', drive(`changes/${encodePath(space)}`))))).map(({ Cursor }) => Cursor).join();
@@ -82,14 +88,14 @@ export const versions = async (file) => (await allPages(file, { versions: true }
 
 export async function move(item, to) {
   const moved = await request('POST', item, { move: (await stored(to)).Path, space: to.Space });
-  ids.delete(urlOf(to));
-  rememberId({ ...to, Id: to.Space === item.Space ? ids.get(urlOf(item)) : undefined });
-  ids.delete(urlOf(item));
+  ids.delete(idKey(to));
+  rememberId({ ...to, Id: to.Space === item.Space ? ids.get(idKey(item)) : undefined });
+  ids.delete(idKey(item));
   return moved;
 }
 
 export async function copy(item, to) {
-  ids.delete(urlOf(to));
+  ids.delete(idKey(to));
   return request('POST', item, { copy: (await stored(to)).Path, space: to.Space });
 }
 
@@ -110,6 +116,22 @@ export async function restoreGroup(group) {
     { restore: true, group: group.Group }));
   return IsComplete ? Taken : restoreGroup(group);
 }
+
+/** Counts the changes in a folder by the hour, or those of the day that begins at `day` by the minute. */
+export const changeChart = (folder, day = true) => request('GET', folder, { chart: day });
+
+/** Returns what a rewind would change, with plain paths. An entry's `StoredPath` is the one for `after`. */
+export async function previewRewind(folder, moment, query = {}) {
+  const { EarlierPath, Counts, Entries } = await request('GET', folder, { rewind: moment, ...query });
+  const plain = (path) => plainPath(folder.Space, path);
+  return { EarlierPath: await plain(EarlierPath), Counts, Entries: await Promise.all(Entries.map(async (entry) =>
+    ({ ...entry, StoredPath: entry.Path, Path: await plain(entry.Path), From: await plain(entry.From) }))) };
+}
+
+/** Starts to rewind a folder, which is given as the server knows it. Resolves with the status. */
+export const rewind = (storedFolder, moment) => send('POST', fileUrl(storedFolder, { rewind: moment }));
+
+export const lastRewind = (Space) => send('GET', fileUrl({ Space, Path: '' }, { rewind: true }));
 
 export const deleteForever = (item) => send('DELETE', fileUrl({ ...item, Path: '' }, { trash: item.Number }));
 

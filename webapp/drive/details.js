@@ -3,7 +3,7 @@
 import { isFolder, subjectOf, termsOf } from '../shared/shares.js';
 import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
-import { bytes, plural, sentence } from '../shared/format.js';
+import { bytes, exactTime, plural, sentence } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
 import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayShare, titleOf } from './account.js';
@@ -16,12 +16,11 @@ const PICTURE_SIZE = 640; // px
 const SHARES_SHOWN = 3;
 const VERSIONS_SHOWN = 6;
 const DIGESTS = { Sha1: 'SHA-1', Sha256: 'SHA-256', Sha512: 'SHA-512' };
-const dateAndTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 const panel = document.getElementById('panel');
 let shown = null;
 let opener = null;
 
-const timeOf = (text) => text && dateAndTime.format(new Date(text));
+const timeOf = (text) => text && exactTime(text);
 const line = (text, note, ...buttons) => el('li', {}, el('span', {}, text, el('small', {}, note)), buttons);
 const copyButton = (label, subject, text) => button(label,
   ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
@@ -42,7 +41,7 @@ export function openDetails(item) {
  * item that is listed as before is not drawn again.
  */
 export function updateDetails(items, onlyIfChanged) {
-  const item = shown && items.find((one) => !one.DeletedAt && isSame(one, shown));
+  const item = shown && items.find((one) => !one.DeletedAt && !one.at && isSame(one, shown));
   if (!item) {
     closeDetails();
   } else if (!onlyIfChanged || JSON.stringify(item) !== JSON.stringify(shown)) {

@@ -12,6 +12,7 @@ import { isEncrypted, keyOf } from './crypto/keyring.js';
 const MAX_PREVIEW_BYTES = 100_000_000; // a preview starts only when the whole file is decrypted
 const NOTICEABLE_BYTES = 10_000_000; // a smaller download starts without a message
 const DOWNLOAD_LIFETIME = 600_000; // ms in which the browser can save a decrypted file
+const UNREADABLE = '(unreadable name)';
 const UNKNOWN_TYPE = 'application/octet-stream';
 // The server knows no types, so the name decides. SVG and HTML are missing: their URLs would belong to this site.
 const TYPES = new Map(Object.entries({ jpg: 'image/jpeg', jpeg: 'image/jpeg', png: 'image/png', gif: 'image/gif',
@@ -22,7 +23,14 @@ const TYPES = new Map(Object.entries({ jpg: 'image/jpeg', jpeg: 'image/jpeg', pn
 const typeOf = (name) => TYPES.get(/\.(\w+)$/.exec(name)?.[1].toLowerCase()) ?? UNKNOWN_TYPE;
 
 /** The space and path of an item as the server knows them. Throws if the space is locked. */
-export const stored = async ({ Space, Path }) => ({ Space, Path: await keyOf({ Space })?.encryptPath(Path) ?? Path });
+export const stored = async ({ Space, Path, at }) => ({ Space, at,
+  Path: await keyOf({ Space })?.encryptPath(Path) ?? Path });
+
+/** The path to show for one that the server knows. */
+export async function plainPath(Space, path) {
+  const key = keyOf({ Space });
+  return key && path ? await key.decryptPath(path) ?? UNREADABLE : path;
+}
 
 /** Decrypts the member `field`, Name or Path, of the entries of a listing. Leaves out those that are not valid. */
 export async function decryptEntries(place, entries, field) {
@@ -48,7 +56,7 @@ export async function saveDecrypted(file, version) {
     if (isNoticeable) {
       toast(`Decrypting “${file.Name}”… Keep this page open.`, { stays: true });
     }
-    const href = URL.createObjectURL(await decrypted(file, UNKNOWN_TYPE, version ? `?version=${version}` : ''));
+    const href = URL.createObjectURL(await decrypted(file, UNKNOWN_TYPE, version));
     el('a', { href, download: file.Name }).click();
     setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_LIFETIME);
     if (isNoticeable) {
@@ -65,14 +73,15 @@ export const viewable = (file) => ({ ...file, save: () => saveDecrypted(file), a
     throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. `
       + 'Download it to open it.');
   }
-  const blob = await decrypted(file, file.MediaType, '', signal);
+  const blob = await decrypted(file, file.MediaType, null, signal);
   signal.throwIfAborted();
   const url = URL.createObjectURL(blob);
   signal.addEventListener('abort', () => URL.revokeObjectURL(url));
   return url;
 } });
 
-async function decrypted(file, type, query, signal) {
-  const { body } = await exchange('GET', urlOf(await stored(file)) + query);
+async function decrypted(file, type, version, signal) {
+  const query = new URLSearchParams({ ...version && { version }, ...file.at && { at: file.at } });
+  const { body } = await exchange('GET', `${urlOf(await stored(file))}?${query}`);
   return decrypt(keyOf(file), body.pipeThrough(new TransformStream(), { signal }), type);
 }

@@ -2,19 +2,23 @@
 
 import { isFolder } from '../shared/shares.js';
 import { el, replaceIfChanged } from '../shared/dom.js';
-import { bytes, plural, sentence } from '../shared/format.js';
+import { bytes, dayAndTime, plural, sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
 import { faceTile, icon } from '../shared/icons.js';
 import { empty } from '../shared/parts.js';
 import { signOut } from '../shared/session.js';
 import { toast } from '../shared/toast.js';
-import { account, foldersAbove, isOwn, isReceived, may, mayShare, titleOf, topFolders } from './account.js';
+import {
+  account, foldersAbove, isOwn, isReceived, may, mayRewind, mayShare, titleOf, topFolders,
+} from './account.js';
 import { openActivity } from './activity.js';
 import { folderHash, trashHash } from './address.js';
+import { nearestFolder } from './api.js';
 import { createFolder, deleteForever, restore, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from './menu.js';
+import { openRewind } from './rewind/dialog.js';
 import { grouped, membersOf } from './trash-groups.js';
 
 const byId = (id) => document.getElementById(id);
@@ -44,13 +48,17 @@ export function showFrame(currentView, uploads) {
   fill('used', used(view));
   fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
     el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
+      view.isTrash && !view.lockedSpace && mayRewind({ Space: view.space })
+        && terse('Rewind', 'rewind', () => openRewind({ Space: currentView().space, Path: '' })),
+      view.past && button('Rewind to this time', () => openRewind(currentView().past, currentView().past.at),
+        'primary'),
       view.isTrash && view.items.length > 0 && (view.group
         ? button('Restore all', () => restore(grouped(currentView().items)), 'primary')
         : button('Empty trash', () => deleteForever(currentView().items), 'danger'))));
-  fill('tabs', view.isTrash && !view.group && trashTabs(view));
-  fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
+  fill('tabs', view.isTrash && !view.group && trashTabs(view), view.past && pastNotice(currentView));
+  fill('placeholder', view.items.length === 0 && placeholder(currentView, uploads));
   byId('total').textContent = total(membersOf(view.items));
-  allowSearch(!isEncrypted({ Space: view.folder?.Space ?? view.lockedSpace ?? view.space }));
+  allowSearch(!isEncrypted({ Space: (view.folder ?? view.past)?.Space ?? view.lockedSpace ?? view.space }));
 }
 
 /** In an encrypted space, a search would find nothing, and would send the server a name that it should not know. */
@@ -59,8 +67,8 @@ function allowSearch(isAllowed) {
     placeholder: isAllowed ? 'Search all files' : 'Search is off' });
 }
 
-function places({ lockedSpace, folder = lockedSpace && { Space: lockedSpace }, hash, isTrash }) {
-  const top = folder && (isReceived(folder) ? '#received' : folderHash({ ...folder, Path: '' }));
+function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: lockedSpace }), hash, isTrash }) {
+  const top = folder && (isReceived(folder) ? '#received' : folderHash({ Space: folder.Space, Path: '' }));
   const current = isTrash ? '#trash' : top ?? hash;
   const link = (href, picture, text) => el('a', { href, 'aria-current': href === current && 'page' },
     icon(picture), text);
@@ -81,6 +89,13 @@ function trashTabs({ space }) {
     titleOf(top))));
 }
 
+function pastNotice(currentView) {
+  return el('div', { class: 'rewind-notice' }, icon('clock'),
+    el('div', {}, el('b', {}, `You are looking back to ${dayAndTime(currentView().past.at)}.`)),
+    button('Other time', () => openRewind(currentView().past)),
+    button('Back to now', async () => location.assign(folderHash(await nearestFolder(currentView().past)))));
+}
+
 function used({ folder }) {
   const space = account.spaces.find(({ Name }) => Name === (folder && isOwn(folder) ? folder.Space : account.name));
   if (!space) {
@@ -92,43 +107,56 @@ function used({ folder }) {
     space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed')];
 }
 
-function crumbs({ folder, title, space, group }) {
+function crumbs({ past, folder = past, title, space, group }) {
   const crumb = (href, text) => el('span', {}, el('a', { href }, text), icon('right'));
   return el('nav', { class: 'crumbs', 'aria-label': 'Folders' },
     group && crumb(trashHash({ Space: space }), 'Trash'),
     folder && isReceived(folder) && crumb('#received', 'Shared with me'),
-    folder && foldersAbove(folder).map((above) => crumb(folderHash(above), titleOf(above))), el('h1', {}, title));
+    folder && foldersAbove(folder).map((above) => crumb(folderHash({ ...above, at: folder.at }), titleOf(above))),
+    el('h1', {}, title));
 }
+
+/** A button that shows only its icon on a narrow screen. */
+const terse = (label, picture, click) => el('button', { type: 'button', class: 'button terse', 'aria-label': label,
+  title: label, click }, icon(picture), el('span', {}, label));
 
 function folderButtons(currentView, uploads) {
   const { folder, items } = currentView();
-  const terse = (label, picture, act) => el('button', { type: 'button', class: 'button terse', 'aria-label': label,
-    click: () => act(currentView().folder) }, icon(picture), el('span', {}, label));
+  const forFolder = (label, picture, act) => terse(label, picture, () => act(currentView().folder));
   const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, 'Upload', [[
     { label: 'Files', icon: 'file', run: () => uploads.chooseFiles() },
     { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() }]]);
-  return [mayShare(folder) && folder.Path !== '' && terse('Share folder', 'link', share),
-    isEncrypted(folder) && terse('Encryption', 'key',
+  return [mayShare(folder) && folder.Path !== '' && forFolder('Share folder', 'link', share),
+    isEncrypted(folder) && forFolder('Encryption', 'key',
       (current) => openKeys(current, current.Path === '' && currentView().items.length === 0)),
-    may('see', folder) && terse('Activity', 'clock', openActivity),
-    may('add', folder) && may('see', folder) && terse('New folder', 'newFolder', createFolder),
+    may('see', folder) && forFolder('Activity', 'clock', openActivity),
+    mayRewind(folder) && forFolder('Rewind', 'rewind', openRewind),
+    may('add', folder) && may('see', folder) && forFolder('New folder', 'newFolder', createFolder),
     may('add', folder) && el('button', { type: 'button', class: items.length > 0 ? 'button primary' : 'button',
       'aria-haspopup': 'menu', click: chooseUpload }, icon('upload'), 'Upload')];
 }
 
-function placeholder(view, uploads) {
+function placeholder(currentView, uploads) {
+  const view = currentView();
   const card = empty(...view.empty);
   const takesUploads = Boolean(view.folder && may('add', view.folder));
   card.classList.toggle('takes-uploads', takesUploads);
   card.append(el('div', { class: 'actions' }, view.nextStep, takesUploads && [
     button('Choose files', () => uploads.chooseFiles(), 'primary'),
     button('Choose a folder', () => uploads.chooseFolder())]));
+  if (view.folder && mayRewind(view.folder) && hasHistory(view.folder)) {
+    card.append(el('button', { type: 'button', class: 'button quiet', click: () => openRewind(currentView().folder) },
+      icon('rewind'), 'Files missing? Rewind this folder'));
+  }
   if (view.folder?.Path === '' && isOwn(view.folder) && !isEncrypted(view.folder)) {
     card.append(el('button', { type: 'button', class: 'button quiet', 'data-space': view.folder.Space,
       click: () => encrypt(view.folder) }, icon('lock'), 'Encrypt this space'));
   }
   return card;
 }
+
+/** Whether the folder may have had files. The top folder of a new space has had none. */
+const hasHistory = ({ Space, Path }) => Path !== '' || account.spaces.find(({ Name }) => Name === Space).Trash > 0;
 
 function total(items) {
   const folders = items.filter(isFolder).length;

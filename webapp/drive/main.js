@@ -17,6 +17,7 @@ import {
   focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKey, showList, showUploads,
 } from './list.js';
 import { closeFile, openFile } from './open-file.js';
+import { resumeRewind } from './rewind/progress.js';
 import { focusSearch, showSearchText } from './search.js';
 import { createUploads } from './uploads.js';
 import { loadView } from './views.js';
@@ -180,6 +181,7 @@ function handleKey(event) {
 
 function start(session) {
   account.name = session.Account;
+  account.isAdministrator = session.IsAdministrator;
   account.isDrivePrivate = session.PublicAccess === 'none';
   history.scrollRestoration = 'manual';
   setUpFrame(session);
@@ -193,7 +195,7 @@ function start(session) {
     focusList();
   });
   showSearchText(currentAddress());
-  load();
+  load().then(resumeRewind);
   follow(refresh);
 }
 

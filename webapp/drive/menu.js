@@ -30,7 +30,7 @@ export function openMenu(opener, title, groups, event = null) {
   menu.showPopover();
   const { right, bottom } = opener.getBoundingClientRect();
   place(menu, event?.clientX ?? right - menu.offsetWidth, event?.clientY ?? bottom + MARGIN);
-  menu.querySelector('button').focus();
+  menu.querySelector('button')?.focus();
 }
 
 function place(menu, left, top) {

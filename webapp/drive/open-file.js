@@ -1,10 +1,10 @@
 // Keeps the viewer and the address in step, so that an open file can be bookmarked and Back closes it.
 
-import { urlOf } from '../shared/shares.js';
 import { openViewer } from '../shared/preview.js';
 import { toast } from '../shared/toast.js';
 import { may } from './account.js';
 import { currentAddress, previewHash } from './address.js';
+import { fileUrl } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { viewable } from './encrypted.js';
 import { listedItems, reveal } from './list.js';
@@ -26,7 +26,7 @@ export async function openFile(key, cameFromList) {
     toast('This file is no longer here. It may have been renamed, moved or deleted.', { stays: true });
     return;
   }
-  const sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: urlOf(file) }));
+  const sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: fileUrl(file, {}) }));
   const opened = openViewer(sources, index, { onMove: (next) => {
     index = next;
     history.replaceState(null, '', previewHash(files[index]));

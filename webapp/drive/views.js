@@ -1,7 +1,7 @@
 // Loads what an address shows. A view has a `title`, its `items`, a `column` that says more about each item, and the
 // icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself. If it
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
-// changed on the server.
+// changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
 import { isFolder, subjectOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
@@ -36,7 +36,7 @@ const SHARED_BY = {
   title: 'Shared by',
   text: (item) => distinct(account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy)),
 };
-const VIEWS = new Map(Object.entries({ files, search, recent, received, shared, trash }));
+const VIEWS = new Map(Object.entries({ files, past, search, recent, received, shared, trash }));
 
 const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));
 const distinct = (texts) => [...new Set(texts)].join(', ');
@@ -47,11 +47,15 @@ export function loadView([name, ...rest], accountLoaded) {
   return VIEWS.has(name) ? VIEWS.get(name)(accountLoaded, rest) : files(accountLoaded, []);
 }
 
-async function files(accountLoaded, [space, ...names]) {
+function folderOf([space, ...names]) {
   if ([space, ...names].some((name) => name === '.' || name === '..')) {
     throw new HttpError(404, 'There is no such folder.');
   }
-  const folder = { Space: space || account.name, Path: names.join('/').replace(/[^/]$/, '$&/') };
+  return { Space: space || account.name, Path: names.join('/').replace(/[^/]$/, '$&/') };
+}
+
+async function files(accountLoaded, names) {
+  const folder = folderOf(names);
   if (account.spaces.length === 0 || isEncrypted(folder)) {
     await accountLoaded; // no name is sent before it is known whether it must be encrypted
   }
@@ -70,6 +74,18 @@ async function files(accountLoaded, [space, ...names]) {
     column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: isEncrypted(folder)
       ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing.value.unreadable)}`
       : audienceOf(folder) };
+}
+
+async function past(accountLoaded, [at, ...names]) {
+  await accountLoaded;
+  const folder = { ...folderOf(names), at };
+  const locked = await lockedView(folder.Space);
+  if (locked) {
+    return locked;
+  }
+  const { items, unreadable } = await listFolder(folder);
+  return { title: titleOf(folder), past: folder, items, column: LOCATION, about: aboutUnreadable(unreadable) || null,
+    empty: ['folder', 'This folder was empty', 'Choose “Other time” to find your files.'] };
 }
 
 const aboutUnreadable = (unreadable) => (unreadable > 0

@@ -5,6 +5,8 @@ const MINUTE = 60; // s
 const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
 const dayAndYear = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' });
+const longDay = new Intl.DateTimeFormat('en-GB', { weekday: 'long', day: 'numeric', month: 'short' });
+const exact = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Formats 1530000 as "1.5 MB". */
 export function bytes(count) {
@@ -43,6 +45,22 @@ export function date(at) {
     return 'yesterday';
   }
   return (then.getFullYear() === today.getFullYear() ? day : dayAndYear).format(then);
+}
+
+/** Formats a time as "10:42". */
+export const timeOfDay = (at) => clock.format(new Date(at));
+
+/** Formats a time as "14 Dec 2026, 10:42". */
+export const exactTime = (at) => exact.format(new Date(at));
+
+/** Formats a time as "Today", "Yesterday" or "Monday 14 Dec". */
+export function dayName(at) {
+  return { [timeOfDay(at)]: 'Today', yesterday: 'Yesterday' }[date(at)] ?? longDay.format(new Date(at));
+}
+
+/** Formats a time as "today at 10:42", "yesterday at 10:42" or "14 Dec at 10:42". */
+export function dayAndTime(at) {
+  return `${date(at) === timeOfDay(at) ? 'today' : date(at)} at ${timeOfDay(at)}`;
 }
 
 /** Formats an end time as "until 12 Jan" or "ended yesterday"; null if there is none. */

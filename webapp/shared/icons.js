@@ -37,6 +37,7 @@ const PATHS = {
   remove: 'M6.5 6.5l11 11M17.5 6.5l-11 11',
   restore: 'M9 5 4.5 9.5 9 14M4.5 9.5h10a5 5 0 0 1 0 10H11',
   resume: 'M8 5.5v13l10.5-6.5z',
+  rewind: 'M11.5 6v12L3 12zM20.5 6v12L12 12z',
   right: 'M9.5 6l6 6-6 6',
   screen: 'M4 5h16v11H4zM9 20h6M12 16v4',
   search: 'M10.5 17a6.5 6.5 0 1 0 0-13 6.5 6.5 0 0 0 0 13zM15.3 15.3 20 20',

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -106,6 +107,20 @@ class EncryptedPagesIT extends PageFixture {
         browser.awaitText("1 folder · 3 files");
         browser.click("Undo");
         browser.awaitText("1 folder · 4 files");
+        Instant beforeDeletion = node.now();
+        act("secret-folder", "Delete");
+        browser.awaitText("moved to the trash");
+        browser.driver.executeScript("location.hash = arguments[0]", "#past/" + beforeDeletion + "/mara/");
+        browser.awaitText("You are looking back");
+        browser.click("secret-folder");
+        browser.click("secret-letter.txt");
+        browser.awaitText("secret-text");
+        browser.click("Close");
+        browser.click("Rewind to this time");
+        browser.clickOn(".effects summary");
+        browser.await("a plain name", () -> browser.find(".effects").getText().contains("secret-letter.txt"));
+        browser.click("Rewind");
+        browser.awaitText("“secret-folder” was rewound to");
         computer.ok(computer.encryption("a second password", "password", "--new-password-file",
                 computer.file(PASSWORD)));
 
@@ -119,7 +134,7 @@ class EncryptedPagesIT extends PageFixture {
 
         List<String> requests = browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
                 .map(LogEntry::getMessage).filter(message -> message.contains("\"Network.requestWillBeSent"))
-                .map(message -> message.replaceAll("#files/[^\"]*", "")).toList();  // fragments are not sent
+                .map(message -> message.replaceAll("#(files|past)/[^\"]*", "")).toList();  // fragments are not sent
         assertThat(requests).anyMatch(request -> request.contains(".e1"))
                 .noneMatch(request -> request.contains("secret-") || request.contains(PASSWORD));
     }

@@ -1,0 +1,76 @@
+// The first step of a rewind: the user chooses a day and one of its bursts of changes, or types a time.
+
+import { el } from '../../shared/dom.js';
+import { dayName, exactTime, sentence, timeOfDay } from '../../shared/format.js';
+import { button, field, form, submit } from '../../shared/forms.js';
+import { icon } from '../../shared/icons.js';
+import { changeChart } from '../api.js';
+import { chart, daysOf, describe, legend, likeliestDay, startOfDay, sumOf } from './chart.js';
+
+const LONGEST_PAUSE = 120_000; // ms between two changes of one burst
+const SECOND = 1_000; // ms
+const MINUTE = 60_000; // ms
+
+/** Resolves with the elements of the step. Calls `onChoose` with a time in the form of RFC 3339. */
+export async function momentChooser(folder, onChoose) {
+  const history = await changeChart(folder);
+  if (history.Bars.length === 0) {
+    return el('p', {}, `Nothing has changed here since ${exactTime(history.Start)}, when the history begins.`);
+  }
+  const days = daysOf(history);
+  const title = el('h3', { 'aria-live': 'polite' });
+  const list = el('div', { class: 'choices moments' });
+  let wanted = null;
+
+  const choice = (text, changes) => el('button', { type: 'button', class: 'choose',
+    'aria-label': `${text}: ${describe(changes)}`, click: () => onChoose(justBefore(changes, history.Start)) },
+  el('span', {}, el('span', { class: 'named' }, text),
+    el('span', { class: changes.Deleted > 0 ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
+  const choices = (bursts) => [bursts.length > 1 && choice('Before all of these', sumOf(bursts)),
+    ...bursts.map((burst) => choice(`Before ${timeOfDay(burst.First)}`, burst))].filter(Boolean);
+
+  async function showDay(day) {
+    wanted = day;
+    const content = await changeChart(folder, day.start.toISOString())
+      .then(({ Bars }) => choices(burstsOf(Bars.filter(({ First }) => new Date(First) < startOfDay(day.start, 1)))),
+        (failure) => [el('p', { class: 'error' }, sentence(failure.message)),
+          button('Try again', () => showDay(day), 'more')]);
+    if (wanted === day) {
+      title.textContent = `${dayName(day.start)}: go back to the moment…`;
+      list.replaceChildren(...content);
+      list.scrollTop = 0;
+    }
+  }
+
+  await showDay(likeliestDay(days));
+  return el('div', { class: 'stack' },
+    el('p', {}, 'When did things go wrong? You will see a preview first.'),
+    el('div', {}, chart(days, wanted, showDay), legend()), el('div', {}, title, list),
+    exactField(history.Start, onChoose));
+}
+
+/** Joins the minutes of the API that follow each other closely. The first deletion starts a burst of its own. */
+function burstsOf(minutes) {
+  const bursts = [];
+  for (const minute of minutes) {
+    const last = bursts.at(-1);
+    const goesOn = last && new Date(minute.First) - new Date(last.Last) <= LONGEST_PAUSE
+      && (last.Deleted > 0 || minute.Deleted === 0);
+    bursts.push(goesOn ? sumOf([bursts.pop(), minute]) : minute);
+  }
+  return bursts;
+}
+
+function justBefore({ First }, start) {
+  const moment = new Date(Date.parse(First) - 1);
+  return moment > new Date(start) ? moment.toISOString() : start;
+}
+
+function exactField(start, onChoose) {
+  const local = (at) => new Date(at - new Date(at).getTimezoneOffset() * MINUTE).toISOString().replace(/\..*/, '');
+  return el('details', {}, el('summary', {}, 'Enter an exact time'), form([
+    field('Date and time', { name: 'moment', type: 'datetime-local', step: 1, required: true,
+      min: local(Date.parse(start) + SECOND), value: local(Date.now()) },
+    `The history begins on ${exactTime(start)}.`)],
+  [submit('Continue', '')], ({ moment }) => onChoose(new Date(moment).toISOString())));
+}
