@@ -8,6 +8,12 @@ SELECT space, entry, parent, key, since, until FROM directory.place;
 
 COMMENT ON VIEW directory.placement IS
     'The present and the earlier places of entries; those with since <= T and until > T are the tree at the time T';
+COMMENT ON COLUMN directory.placement.space IS 'Space of the entry';
+COMMENT ON COLUMN directory.placement.entry IS 'Number of the entry, which may have been deleted';
+COMMENT ON COLUMN directory.placement.parent IS 'Folder that contains or contained the entry';
+COMMENT ON COLUMN directory.placement.key IS 'Name of the entry in that folder';
+COMMENT ON COLUMN directory.placement.since IS 'When the entry came there';
+COMMENT ON COLUMN directory.placement.until IS 'When the entry left; infinity if it is still there';
 
 CREATE FUNCTION directory.version_at(integer, bigint, timestamptz) RETURNS SETOF directory.version
 LANGUAGE sql STABLE AS $$

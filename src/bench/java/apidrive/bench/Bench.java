@@ -93,7 +93,7 @@ public final class Bench implements Callable<Integer> {
                 List.of(new ObjectCosts(testbed, plan)),
                 List.of(new SmallObjects(testbed, plan)),
                 List.of(new ProtocolRates(testbed, plan)),
-                List.of(new ManyKeys(testbed)),
+                List.of(new ManyKeys(testbed), new LargeRewind(testbed)),
                 List.of(new ProtocolMemory(testbed, plan)),
                 List.of(new IdleConnections(testbed, plan)),
                 List.of(Floods.inJetty(testbed, plan)),

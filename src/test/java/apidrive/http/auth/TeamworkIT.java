@@ -5,6 +5,7 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -38,6 +39,7 @@ import apidrive.directory.secret.Secret;
 import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
+import com.google.common.collect.Streams;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +48,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Three people, their group and an outsider with links work at random through two nodes of a drive. Each
  * request succeeds exactly if {@link RightsModel} allows it, and all files have the bytes that the model has. For each
- * request, a person picks one of the {@link FileClients}.
+ * request, a person picks one of the {@link FileClients}. At the end, the view of each earlier moment, and a rewind to
+ * it, equal the model of that moment.
  *
  * <p>{@code -Dapidrive-test.minutes=60} runs for an hour at a gentle pace; {@code -Dapidrive-test.seed} repeats a run.
  */
@@ -57,6 +60,8 @@ class TeamworkIT {
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int MAX_ENTRIES = 30;
     private static final int AUDIT_EVERY = 100;
+    private static final int MOMENTS = 40;  // the last ones are kept
+    private static final int MOMENT_EVERY = 25;
     private static final Pattern HREF = Pattern.compile("href>/dav/([^<]+)<");
 
     private final long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
@@ -67,6 +72,7 @@ class TeamworkIT {
     private final Map<String, List<FileClient>> fileClients = new HashMap<>();
     /** Counts the allowed and the refused requests of each protocol. */
     private final Map<String, Integer> outcomes = new TreeMap<>();
+    private final TreeMap<Instant, Map<String, String>> past = new TreeMap<>();
     private int step;
 
     @Test
@@ -96,23 +102,26 @@ class TeamworkIT {
                 do {
                     step++;
                     pick(actions).run();
+                    remember();
                     LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
                 } while (step % AUDIT_EVERY != 0);
                 audit();
             }
             LoggerFactory.getLogger(getClass()).warn("seed={} steps={} requests={}", seed, step, outcomes);
             assertThat(outcomes).containsKeys("Native allowed", "Native refused");
+            past.forEach((moment, entries) -> assertFiles("at=" + moment, entries));
+            past.descendingMap().forEach(this::rewind);
         }
     }
 
-    /** Returns a person's clients for each protocol and node. */
+    /** Returns a person's clients for each protocol and node. None of them deletes for good. */
     private List<FileClient> connect(String name) {
         String credentials = "/api/drive/account/credentials";
         String password = client(name).ok("POST", credentials, "Kind", "app-password", "Name", "a").text("Secret")
                 .orElseThrow();
         Document key = client(name).ok("POST", credentials, "Kind", "access-key", "Name", "a");
         return clients.get(name).stream().<FileClient>flatMap(person -> Stream.of(
-                new FileClients.Native(person, path -> FILES + path),
+                new FileClients.Native(person.signedOut().basic(password), path -> FILES + path),
                 new FileClients.Dav(person.signedOut().basic(password), name, model),
                 new FileClients.Cloudstrype(person, name, model, this::uid),
                 new FileClients.S3(person.signedOut(), name, model, key))).toList();
@@ -271,6 +280,36 @@ class TeamworkIT {
                 .as("entries, seed %d", seed).isEqualTo(model.entries.size());
         PEOPLE.forEach(this::auditDav);
         links.removeIf(link -> !check(client(link).get(link + "?info"), link, share(link).isPresent()));
+    }
+
+    private void remember() {
+        if (step % MOMENT_EVERY == 0) {
+            past.put(Instant.now(), new TreeMap<>(model.entries));
+        }
+        if (past.size() > MOMENTS) {
+            past.pollFirstEntry();
+        }
+    }
+
+    private void rewind(Instant moment, Map<String, String> entries) {
+        for (String space : List.of("ada/", "team/")) {
+            client("admin").ok("POST", FILES + space + "?rewind=" + moment);
+            await().until(() -> client("admin").get(FILES + space + "?rewind").one("IsFinished").equals("true"));
+        }
+        assertFiles("", entries);
+    }
+
+    /** Compares all paths and bytes that requests with this query return. */
+    private void assertFiles(String query, Map<String, String> expected) {
+        Map<String, String> found = new TreeMap<>();
+        for (String space : List.of("ada/", "team/")) {
+            found.put(space, "");
+            Reply listing = client("admin").get(FILES + space + "?recursive&" + query);
+            Streams.forEachPair(listing.all("Entries.Name").stream(), listing.all("Entries.Kind").stream(),
+                    (name, kind) -> found.put(space + name + (kind.equals("folder") ? "/" : ""),
+                            kind.equals("folder") ? "" : client("admin").read(FILES + space + name + "?" + query)));
+        }
+        assertThat(found).as("seed %d, query '%s'", seed, query).isEqualTo(expected);
     }
 
     /** In folders that the person may not see, WebDAV lists only the way to the person's shares. */
