@@ -11,6 +11,7 @@ import { plainPath } from './encrypted.js';
 
 const ROWS = 50;
 const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
+const OTHER_SPACE = 'another space'; // the detail of a move from or to one
 
 const quoted = (item) => `“${titleOf(item)}”`;
 
@@ -25,7 +26,7 @@ const DEEDS = new Map(Object.entries({
     }
     return from ? `created ${it} as a copy of ${quoted(from)}` : `added ${it}`;
   },
-  trash: (it) => `moved ${it} to the trash`,
+  trash: (it, { Detail }) => `moved ${it} to ${Detail === OTHER_SPACE ? 'another space' : 'the trash'}`,
   restore: (it) => `restored ${it} from the trash`,
   delete: (it) => `deleted ${it} for good`,
   purge: (it) => `deleted ${it} from the trash`,

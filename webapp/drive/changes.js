@@ -10,6 +10,7 @@ import { toast } from '../shared/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
+import { moveWarning } from './move-warning.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
 import { membersOf } from './trash-groups.js';
@@ -47,8 +48,7 @@ export async function rename(item) {
 }
 
 export async function move(items) {
-  const warningFor = (target) => items.some((item) => item.Space !== target.Space)
-    && 'Links, shares and earlier versions do not move here. They go to the trash with the original.';
+  const warningFor = (target) => moveWarning(items, target);
   const folder = await pickFolder({ title: `Move ${describe(items)}`, label: 'Move here', items, warningFor,
     isAllowed: (target) => !items.some((item) => isSame(parentOf(item), target)) });
   const moveBack = (moved) => changeEach(moved, (item) => api.move(into(folder, item), item), 'moved back');

@@ -15,9 +15,9 @@ const takesFiles = (folder) => may('see', folder) && may('add', folder);
 
 /**
  * Resolves with a folder outside of `items` that passes `isAllowed`, or with null if the user cancels. `warningFor`
- * may return a text to show for a folder.
+ * returns the elements to show for a folder.
  */
-export function pickFolder({ title, label, items, isAllowed = () => true, warningFor = () => null }) {
+export function pickFolder({ title, label, items, isAllowed = () => true, warningFor = () => [] }) {
   const dialog = openDialog(title);
   let chosen = null;
   let wanted = null;
@@ -55,7 +55,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
       dialog.show(el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
         [...above, folder].map(titleOf).join(' › ')), el('div', { class: 'choices' }, content),
       folder.Space === PUBLIC && el('p', { class: 'name-warning' }, 'Everyone can open the files in this folder.'),
-      warningFor(folder) && el('p', { class: 'name-warning' }, warningFor(folder)),
+      ...warningFor(folder),
       buttons(folder));
     }
   }

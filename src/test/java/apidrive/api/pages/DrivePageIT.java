@@ -194,6 +194,33 @@ class DrivePageIT extends PageFixture {
     }
 
     @Test
+    void the_move_dialog_names_the_shares_that_end() {
+        jonas.write(TestFiles.FILES + "jonas/Inbox/note", "note");
+        String inbox = jonas.ok("POST", "/api/drive/shares", "Space", "jonas", "Path", "Inbox/", "With", "mara",
+                "Rights", List.of("read", "add")).text("Id").orElseThrow();
+        mara.write(FILES + "Bids/offer.txt", "offer");
+        mara.ok("POST", "/api/drive/shares", "Space", "mara", "Path", "Bids/offer.txt");
+        mara.ok("POST", "/api/drive/shares", "Space", "mara", "Path", "Bids/offer.txt", "With", "family");
+        open("Bids");
+        act("offer.txt", "Move");
+        pickTopFolder(2, "Inbox");
+
+        browser.awaitText("Anyone with the link: “offer.txt”");
+        browser.awaitText("family: “offer.txt”");
+        browser.screenshot("drive-move-ends-shares");
+        browser.size(390, 800);
+        browser.colours("dark");
+        browser.screenshot("drive-move-ends-shares-phone-dark");
+        browser.colours("light");
+        browser.click("Move here");
+
+        awaitNames();
+        assertThat(jonas.read(TestFiles.FILES + "jonas/Inbox/offer.txt")).isEqualTo("offer");
+        assertThat(mara.read("/api/drive/shares")).doesNotContain("offer.txt");
+        jonas.ok("DELETE", "/api/drive/shares/" + inbox);
+    }
+
+    @Test
     void keys_rename_select_delete_and_undo() {
         open("Keys", "a.txt", "b.txt", "c.txt");
         browser.find("a.file-name").sendKeys(Keys.F2);

@@ -1,0 +1,30 @@
+// Says what a move to another space does to shares, links and earlier versions.
+
+import { el } from '../shared/dom.js';
+import { count } from '../shared/format.js';
+import { nameOf, subjectOf } from '../shared/shares.js';
+import { PUBLIC, account, contains, isOwn, isReceived } from './account.js';
+
+const MOST_NAMED = 5; // shares, so that the buttons of the dialog stay in view
+
+const warning = (text) => el('p', { class: 'name-warning' }, text);
+const isValid = ({ EndsAt }) => !EndsAt || Date.parse(EndsAt) > Date.now();
+
+/** Returns the elements to show before `items` move into `folder`. */
+export function moveWarning(items, folder) {
+  const leaving = items.filter((item) => item.Space !== folder.Space);
+  if (leaving.length === 0) {
+    return [];
+  }
+  const isByCopy = [folder, ...leaving].some(({ Space }) => Space === PUBLIC);
+  const ending = account.shares.filter((share) => leaving.some((item) => contains(item, share)) && isValid(share)
+    && (!isOwn(folder) || share.IsSuspended));
+  return [
+    isByCopy ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
+      : el('p', { class: 'soft' }, 'Earlier versions move here too.'),
+    !isByCopy && isReceived(folder) && leaving.some(isReceived) && warning('Any links and shares of the owner end.'),
+    ...ending.length > 0 ? [warning('These links and shares end:'), el('ul', { class: 'ending-shares' },
+      ending.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
+      ending.length > MOST_NAMED && el('li', {}, `and ${count(ending.length - MOST_NAMED)} more`))] : [],
+  ];
+}
