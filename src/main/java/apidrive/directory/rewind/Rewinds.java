@@ -173,6 +173,7 @@ public final class Rewinds {
                 throw Comparison.refusal(row.getString(2));
             }
         }, comparison.parameters());
+        Past.oldest(connection, folder.space(), caller, now);  // a password reset may have come during the comparison
         Rewind rewind = find(connection, folder.space());
         if (!rewind.isFinished()) {
             ChangeTable.add(connection, caller, now, List.of(Event.of(Action.REWIND,

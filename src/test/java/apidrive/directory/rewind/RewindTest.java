@@ -152,6 +152,19 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void does_not_start_if_the_access_ends_during_the_comparison() {
+        put(ada, "ada/file", 10);
+        Instant moment = directory.now();
+        put(ada, "ada/file", 11);
+        database.execute("""
+                CREATE FUNCTION directory.disable() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN UPDATE directory.account SET is_disabled = true; RETURN NULL; END';
+                CREATE TRIGGER disable AFTER INSERT ON directory.rewind_step EXECUTE FUNCTION directory.disable()""");
+
+        assertThatThrownBy(() -> rewinds.start(path("ada/"), moment, ada)).matches(FORBIDDEN::matches);
+    }
+
+    @Test
     void ended_shares_stay_ended() {
         List.of("ada/shared", "ada/other").forEach(file -> put(ada, file, 10));
         share(ada, "ada/shared", bob);
