@@ -421,6 +421,7 @@ public final class Directory {
         writeBudget.await(owner);
         database.run(connection -> {
             writeBudget.requireShortWait(owner);
+            requireAccess(connection, from, to, caller);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             Instant now = clock.instant();
             Change source = begin(connection, from, caller, now);
@@ -436,6 +437,16 @@ public final class Directory {
             charge(target, to, Action.MOVE);
             charge(source, from, Action.TRASH);
         });
+    }
+
+    /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */
+    private static void requireAccess(Connection connection, FilePath from, FilePath to, Caller caller)
+            throws SQLException {
+        PathLookup.require(connection, from, caller);
+        Found target = PathLookup.find(connection, to, caller);
+        if (!target.isVisible()) {
+            target.require(Right.ADD);
+        }
     }
 
     private Change begin(Connection connection, FilePath path, Caller caller, Instant now) throws SQLException {

@@ -2,16 +2,20 @@ package apidrive.directory.move;
 
 import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Caller;
+import apidrive.directory.secret.Secret;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +56,18 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         assertThat(sizes(ada, "ada/f/a")).containsExactly(500L);
         assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
+    }
+
+    @Test
+    void a_stranger_to_the_target_is_refused_before_any_lock() {
+        put(bob, "bob/a", 1);
+
+        runner.run(connection -> {
+            Sql.rows(connection, "SELECT pg_advisory_xact_lock(?)", row -> row,
+                    ByteBuffer.wrap(Secret.sha256("bob")).getLong());
+            CrossSpaceMove move = new CrossSpaceMove(path("bob/a"), path("ada/a"), NONE, false);
+            assertThatThrownBy(() -> move.run(directory, bob)).matches(FORBIDDEN::matches);
+        });
     }
 
     @Test
