@@ -15,8 +15,8 @@ import apidrive.directory.share.Shares;
 
 /**
  * Moves the shares in a {@link MovedTree} if the mover may share in the target, and ends them otherwise. The mover
- * becomes their creator and their origin. So they end when the mover leaves the target's group, and a reset of the
- * mover's account suspends them.
+ * becomes their creator, so they end when the mover leaves the target's group. They keep their origins and get the
+ * mover's, so a reset of any of these accounts suspends them.
  */
 final class MovedShares {
     private static final int ROWS = 3;  // of one share: right, share and origin
@@ -62,7 +62,9 @@ final class MovedShares {
                 Origins.record(connection, new Origins.Target(OriginKind.SHARE, share.id(), Optional.of(space)),
                         mover.actor());
             }
-            target.rows().add(ROWS * copied.size());
+            int kept = Origins.copyOfShares(connection, tree.source(), space,
+                    copied.stream().map(Copied::id).toList());
+            target.rows().add(ROWS * copied.size() + kept);
         }
         Sql.run(connection, DELETE, tree.values());
     }

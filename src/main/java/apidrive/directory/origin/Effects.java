@@ -26,6 +26,7 @@ record Effects(Map<OriginKind, String> statements) {
     private static final int COPIES = StoragePolicy.DEFAULT.layout().pieces();
 
     static final Effects SUSPEND = new Effects(Map.of(
+            // A share that has moved between spaces has several origins. The first suspension saves the rights in all.
             SHARE, """
             WITH suspended AS (
                 UPDATE directory.origin SET saved = jsonb_build_object('Rights', array_remove(ARRAY[
@@ -33,7 +34,9 @@ record Effects(Map<OriginKind, String> statements) {
                            CASE WHEN may_add THEN 'add' END, CASE WHEN may_change THEN 'change' END,
                            CASE WHEN may_delete THEN 'delete' END], NULL))
                   FROM directory.share JOIN directory.right USING (space, entry, subject)
-                 WHERE (share.space, share.id) = (origin.space, origin.share) AND number = ANY (?)
+                 WHERE (share.space, share.id) = (origin.space, origin.share)
+                   AND (may_see OR may_read OR may_add OR may_change OR may_delete)
+                   AND (share.space, share.id) IN (SELECT space, share FROM directory.origin WHERE number = ANY (?))
                 RETURNING share.space, entry, subject)
             UPDATE directory.right
                SET may_see = false, may_read = false, may_add = false, may_change = false, may_delete = false
@@ -99,7 +102,9 @@ record Effects(Map<OriginKind, String> statements) {
                    may_delete = saved -> 'Rights' @> '"delete"'
               FROM directory.origin JOIN directory.share ON (share.space, share.id) = (origin.space, origin.share)
              WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
-               AND number = ANY (?)""",
+               AND number = ANY (?)
+               AND NOT EXISTS (SELECT FROM directory.origin AS other
+                                WHERE (other.space, other.share) = (share.space, share.id) AND needs_review)""",
             STORE, """
             UPDATE directory.store
                SET is_suspended = EXISTS (SELECT FROM directory.origin WHERE store = store.store AND needs_review)

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -62,6 +63,16 @@ public final class Origins {
                  WHERE session.id = ?::uuid) AS used
             RETURNING NOT EXISTS (SELECT FROM directory.account AS me WHERE me.account = ?::uuid AND NOT %s)"""
             .formatted(MANAGES);
+    private static final String COPY_OF_SHARES = """
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
+                                          credential_kind, credential_name, created_at)
+            SELECT kind, target, given.new, account, actor, client, needs_review, credential, credential_kind,
+                   credential_name, created_at
+              FROM (SELECT ?::integer, ?::integer) AS given (old, new), directory.origin AS earlier
+             WHERE space = given.old AND share = ANY (?) AND NOT EXISTS (
+                   SELECT FROM directory.origin
+                    WHERE space = given.new AND share = earlier.share
+                      AND (account, credential) IS NOT DISTINCT FROM (earlier.account, earlier.credential))""";
     private static final String INSERT_FIRST_EMAIL = """
             INSERT INTO directory.origin (kind, target, account, actor, client, needs_review, credential_kind,
                                           credential_name)
@@ -112,6 +123,14 @@ public final class Origins {
             throw FORBIDDEN.because("you no longer have the right to do this");
         }
         return account;
+    }
+
+    /**
+     * Gives shares that have moved to another space their earlier origins as well; returns the number of new rows.
+     * Otherwise a colleague's move would hide an intruder's link from the reset.
+     */
+    public static int copyOfShares(Connection connection, int from, int to, List<UUID> shares) throws SQLException {
+        return Sql.run(connection, COPY_OF_SHARES, from, to, Sql.array(connection, "uuid", shares, id -> id));
     }
 
     /**

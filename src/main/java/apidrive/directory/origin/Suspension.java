@@ -30,7 +30,7 @@ public final class Suspension {
     /** A share stays with its creator, who could read the secret of its link again. That of a token has none. */
     private static final String IS_LOST = """
             NOT EXISTS (SELECT FROM directory.share
-                         WHERE (share.space, share.id) = (origin.space, origin.share) AND creator IS NOT NULL)
+                         WHERE (share.space, share.id) = (origin.space, origin.share) AND creator = me.account)
             AND NOT
             """ + Origins.MANAGES;
     private static final String MARK_LOST = MARK.formatted(IS_LOST);

@@ -117,6 +117,29 @@ class ResetTest {
         assertThat(mallory.status("GET", FILES + "flooded/d/file")).isEqualTo(404);
     }
 
+    @Test
+    void a_link_that_a_colleague_has_moved_to_another_space_is_suspended_by_either_reset() {
+        TestClient victim = invite(admin, "moved-victim");
+        TestClient mover = invite(admin, "mover");
+        String team = group("moved-team", "moved-victim");
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/mover");
+        victim.write(FILES + team + "/folder/file", "secret");
+        String link = createLink(stranger.basic(appPassword(victim)), team + "/folder/") + "/file";
+        mover.post(FILES + team + "/folder/?move=folder/&space=mover").is(200);
+        stranger.get(link).is(200);
+
+        reset("moved-victim");
+        stranger.get(link).is(404);
+        TestClient owner = reset("mover");
+
+        assertThat(kinds(owner)).containsExactly("share", "share");
+        for (Document item : items(owner)) {
+            stranger.get(link).is(404);
+            owner.ok("POST", REVIEW + "/keep", "Ids", ids(List.of(item)), "KeepsUrls", true);
+        }
+        stranger.get(link).is(200);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"link", "cloudstrype", "lock-out", "change"})
     void every_kind_of_reset_suspends_every_kind_of_share(String way) {
