@@ -21,7 +21,7 @@ export const sumOf = (bars) => ({ First: bars[0]?.First, Last: bars.at(-1)?.Last
 
 /** For example "212 deleted, 40 changed". */
 export const describe = ({ Deleted, Changed }) => [Deleted > 0 && `${count(Deleted)} deleted`,
-  Changed > 0 && `${count(Changed)} changed`].filter(Boolean).join(', ') || 'no changes';
+  Changed > 0 && `${count(Changed)} added or changed`].filter(Boolean).join(', ') || 'no changes';
 
 /** Returns {start, Deleted, Changed} for each day up to today. There must be a bar. */
 export function daysOf({ Start, Bars }) {

@@ -54,7 +54,7 @@ export function openRewind({ Space, Path }, givenMoment) {
     return form([el('h3', { tabindex: -1 }, `Back to ${dayAndTime(moment)}`),
       preview.EarlierPath === null && el('p', {}, 'This folder did not exist at that time.'),
       effectList(folder, moment, preview), el('p', { class: 'soft' }, changesAnything(preview)
-        ? 'Nothing is deleted for good, and you can undo the rewind.'
+        ? 'The rewind destroys nothing, and you can undo it.'
         : 'A rewind to that time would change nothing.')],
     [back(), browse, changesAnything(preview) && submit('Rewind')], start);
   }, back()];

@@ -22,12 +22,12 @@ export async function momentChooser(folder, onChoose) {
   const list = el('div', { class: 'choices moments' });
   let wanted = null;
 
-  const choice = (text, changes) => el('button', { type: 'button', class: 'choose',
+  const choice = (text, changes, standsOut) => el('button', { type: 'button', class: 'choose',
     'aria-label': `${text}: ${describe(changes)}`, click: () => onChoose(justBefore(changes, history.Start)) },
   el('span', {}, el('span', { class: 'named' }, text),
-    el('span', { class: changes.Deleted > 0 ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
+    el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
   const choices = (bursts) => [bursts.length > 1 && choice('Before all of these', sumOf(bursts)),
-    ...bursts.map((burst) => choice(`Before ${timeOfDay(burst.First)}`, burst))].filter(Boolean);
+    ...bursts.map((burst) => choice(`Before ${timeOfDay(burst.First)}`, burst, burst.Deleted > 0))].filter(Boolean);
 
   async function showDay(day) {
     wanted = day;

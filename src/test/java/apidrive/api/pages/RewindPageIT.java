@@ -93,7 +93,7 @@ class RewindPageIT {
         browser.click("Rewind");
         browser.awaitText("Before all of these");
         assertThat(browser.driver.switchTo().activeElement().getAccessibleName())
-                .isEqualTo("Yesterday: 2 deleted, 3 changed");
+                .isEqualTo("Yesterday: 2 deleted, 3 added or changed");
         browser.assertFitsAndIsAccessible("rewind-moments");
         new Actions(browser.driver).sendKeys(Keys.TAB, Keys.ENTER).perform();
         browser.awaitText("3 items come back");

@@ -95,8 +95,7 @@ public final class RewindCommand extends Subcommand {
     private Document awaitEnd(DriveFiles files, DrivePath folder, Document started) throws InterruptedException {
         Document status = started;
         try (Progress progress = new Progress(err(), false, Progress.isTerminal(), "rewinding",
-                number(started, "Steps"), Progress.PLAIN_COUNT)) {
-            progress.advance(number(started, "Done"));
+                number(started, "Steps") - number(started, "Done"), Progress.PLAIN_COUNT)) {
             while (!status.get("IsFinished", Boolean.class).orElseThrow()) {
                 Thread.sleep(POLL_INTERVAL.toMillis());
                 Document next = files.lastRewind(folder);
