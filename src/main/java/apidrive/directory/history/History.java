@@ -103,11 +103,15 @@ public final class History {
 
     /**
      * Whether the caller may remove history early: the owner or a member of the group, signed in with the account
-     * itself, or an administrator. So a stolen app password destroys nothing. True in a public space, which has none.
+     * itself, or an administrator in the spaces of others. So an app password or token destroys nothing of its owner.
+     * True in a public space, which has no history.
      */
     public static boolean mayRemove(Connection connection, String space, Caller caller) throws SQLException {
-        return FilePath.isPublic(space) || caller.isAdministrator() || caller.credential().isEmpty()
-                && Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isPresent();
+        if (FilePath.isPublic(space)) {
+            return true;
+        }
+        boolean isOwner = Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isPresent();
+        return isOwner ? caller.credential().isEmpty() : caller.isAdministrator();
     }
 
     /** Throws FORBIDDEN unless the caller {@linkplain #mayRemove may remove history}. */

@@ -92,6 +92,20 @@ class RewindRoutesTest {
     }
 
     @Test
+    void brings_back_what_an_administrators_token_has_deleted_in_its_own_space() {
+        TestClient boss = invite(admin, "boss");
+        admin.ok("PUT", "/api/admin/accounts/boss", "IsAdministrator", true);
+        TestClient token = boss.signedOut().bearer(credential(boss, "token"));
+        token.put(FILES + "boss/a", "a").is(201);
+        Instant before = moment();
+        token.delete(FILES + "boss/a").is(204);
+
+        token.post(FILES + "boss/?rewind=" + before).is(200);
+
+        assertThat(token.read(FILES + "boss/a")).isEqualTo("a");
+    }
+
+    @Test
     void previews_in_pages_and_reports_the_rewind() {
         Stream.of("a", "b", "c").forEach(name -> ada.put(ADA + "plan/" + name, name).is(201));
         String rewind = ADA + "plan/?rewind=" + moment();
