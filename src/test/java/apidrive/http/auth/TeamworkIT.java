@@ -1,6 +1,7 @@
 package apidrive.http.auth;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -119,11 +120,12 @@ class TeamworkIT {
         String credentials = "/api/drive/account/credentials";
         String password = client(name).ok("POST", credentials, "Kind", "app-password", "Name", "a").text("Secret")
                 .orElseThrow();
+        String token = credential(client(name), "token");
         Document key = client(name).ok("POST", credentials, "Kind", "access-key", "Name", "a");
         return clients.get(name).stream().<FileClient>flatMap(person -> Stream.of(
                 new FileClients.Native(person.signedOut().basic(password), path -> FILES + path),
                 new FileClients.Dav(person.signedOut().basic(password), name, model),
-                new FileClients.Cloudstrype(person, name, model, this::uid),
+                new FileClients.Cloudstrype(person.signedOut().bearer(token), name, model, this::uid),
                 new FileClients.S3(person.signedOut(), name, model, key))).toList();
     }
 
