@@ -102,7 +102,8 @@ final class ConnectionMemory {
                 .limit(1 + share.connections.size() / EVICTED_SHARE).map(Map.Entry::getKey).toList();
     }
 
-    private static long maxOpenFiles() {
+    /** Returns how many files and sockets the process may have open. */
+    static long maxOpenFiles() {
         long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount() : 0;
         return files > 0 ? Math.min(files, Integer.MAX_VALUE) : Integer.MAX_VALUE;

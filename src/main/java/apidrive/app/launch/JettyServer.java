@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.common.batch.FairQueue;
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
@@ -46,6 +47,7 @@ final class JettyServer {
     private static final long STOP_MILLIS = 10_000;  // time for running requests to finish
 
     private final ConnectionMemory memory = new ConnectionMemory();
+    private final FairQueue newConnections = FairConnector.newQueue();
     private final Server server;
     private final WebAppContext webapp = new WebAppContext();
     private final ServerConnector connector;
@@ -91,7 +93,7 @@ final class JettyServer {
             }
         };
         connections.setInputBufferSize(INPUT_BYTES);
-        ServerConnector added = new ServerConnector(server, connections);
+        ServerConnector added = new FairConnector(server, connections, newConnections);
         added.setHost(host);
         added.setPort(port);
         added.setAcceptQueueSize(ACCEPT_QUEUE);

@@ -95,10 +95,16 @@ public final class FairQueue {
 
     /** Asks for a place. The caller must release the ticket. Without a client, only the total limit applies. */
     public Ticket enter(Optional<Client> client) {
-        Ticket ticket = new Ticket(client);
-        add(ticket, client.map(Client::address).orElse(""), client.map(Client::credential).orElse(""))
-                .ifPresent(refused -> refused.admitted.complete(false));
-        return ticket;
+        return enter(new Ticket(client), client.map(Client::address).orElse(""),
+                client.map(Client::credential).orElse(""));
+    }
+
+    /**
+     * Asks for a place that is needed only briefly. Addresses take turns, but one of them can have all places. The
+     * caller must release the ticket.
+     */
+    public Ticket enter(String address) {
+        return enter(new Ticket(Optional.empty()), address, "");
     }
 
     /**
@@ -116,6 +122,11 @@ public final class FairQueue {
 
     public synchronized int waiting() {
         return waiting.size();
+    }
+
+    private Ticket enter(Ticket ticket, String address, String credential) {
+        add(ticket, address, credential).ifPresent(refused -> refused.admitted.complete(false));
+        return ticket;
     }
 
     /** Returns the ticket that no longer fits into the queue: the newest of the client that has the most. */
