@@ -308,7 +308,7 @@ CREATE TABLE directory.right (
     space        integer          NOT NULL,
     entry        bigint           NOT NULL,
     subject      text COLLATE "C" NOT NULL
-        CHECK (subject ~ '^(everybody|protocol|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
+        CHECK (subject ~ '^(everybody|protocol|bucket|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
     is_recursive boolean          NOT NULL,
     may_see      boolean          NOT NULL,
     may_read     boolean          NOT NULL,
@@ -325,7 +325,8 @@ COMMENT ON TABLE directory.right IS 'One row per right: what a subject may do wi
 COMMENT ON COLUMN directory.right.space IS 'Space that contains the entry';
 COMMENT ON COLUMN directory.right.entry IS 'Number of the entry';
 COMMENT ON COLUMN directory.right.subject IS
-    'everybody, protocol (SOS and dtfc clients), account ID, address CIDR, link SHA-256, or secret SHA-256 (uploader)';
+    'everybody, protocol (SOS and dtfc clients), account ID, address CIDR, link SHA-256, or secret SHA-256 (uploader); '
+    'or bucket, which gives nothing and marks a bucket that is open to others';
 COMMENT ON COLUMN directory.right.is_recursive IS
     'Whether the right applies to the folder and everything in it; false: only to the entry itself';
 COMMENT ON COLUMN directory.right.may_see IS 'Whether the subject may see the name, size and times';

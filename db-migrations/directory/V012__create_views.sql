@@ -176,7 +176,7 @@ COMMENT ON VIEW apidrive_view.shares IS 'One row per link and share that has not
 COMMENT ON COLUMN apidrive_view.shares.id IS 'Id by which clients delete the share';
 COMMENT ON COLUMN apidrive_view.shares.space IS 'Name of the space';
 COMMENT ON COLUMN apidrive_view.shares.path IS 'Path of the shared file or folder; empty: the whole space';
-COMMENT ON COLUMN apidrive_view.shares.kind IS 'link, account, address or everybody';
+COMMENT ON COLUMN apidrive_view.shares.kind IS 'link, account, address, everybody or bucket';
 COMMENT ON COLUMN apidrive_view.shares.recipient IS 'Name of the person or group, or the address; otherwise null';
 COMMENT ON COLUMN apidrive_view.shares.may_read IS 'Whether the recipient may read';
 COMMENT ON COLUMN apidrive_view.shares.may_add IS 'Whether the recipient may add files';

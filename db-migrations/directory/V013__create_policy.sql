@@ -6,7 +6,8 @@ CREATE TABLE directory.policy (
     older_protocols       text[]  NOT NULL DEFAULT '{sos,dtfc,hifadhi,cloudstrype}',
     is_registration_open  boolean NOT NULL DEFAULT false,
     default_quota         bigint  CHECK (default_quota >= 0),
-    may_people_add_stores boolean NOT NULL DEFAULT false
+    may_people_add_stores boolean NOT NULL DEFAULT false,
+    allows_public_buckets boolean NOT NULL DEFAULT true
 );
 
 COMMENT ON TABLE directory.policy IS 'One row: what administrators have chosen for all nodes of the drive';
@@ -17,6 +18,8 @@ COMMENT ON COLUMN directory.policy.is_registration_open IS 'Whether people can c
 COMMENT ON COLUMN directory.policy.default_quota IS 'Quota of new accounts, in bytes; null: none';
 COMMENT ON COLUMN directory.policy.may_people_add_stores IS
     'Whether accounts that are not administrators can add clouds and desktop members';
+COMMENT ON COLUMN directory.policy.allows_public_buckets IS
+    'Whether policies and ACLs of S3 can allow anything to everybody, or to all accounts';
 
 INSERT INTO directory.policy DEFAULT VALUES;
 

@@ -1,6 +1,7 @@
 package apidrive.directory;
 
 import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
@@ -34,6 +35,19 @@ public record Bucket(int space, long entry, Versioning versioning) {
         return require(connection, PathLookup.find(connection, folder, caller), Right.SEE);
     }
 
+    /** Finds a bucket like {@link #requireVisible}; for a guest, one in which it may list this prefix. */
+    public static Bucket requireListable(Connection connection, String space, String name, Caller caller,
+            String prefix) throws SQLException {
+        if (!caller.isGuest()) {
+            return requireVisible(connection, space, name, caller);
+        }
+        Found found = PathLookup.find(connection, path(space, name).resolve(prefix), caller);
+        if (!found.grants().allowsListing()) {
+            throw FORBIDDEN.because("the owner of this bucket does not let you list this prefix");
+        }
+        return require(connection, found, Right.SEE);
+    }
+
     /** Returns the path below the bucket of the folder to which the caller is limited; otherwise an empty text. */
     public static String keyPrefix(String space, String name, Caller caller) {
         return caller.limit().path().filter(path(space, name)::contains)
@@ -42,10 +56,15 @@ public record Bucket(int space, long entry, Versioning versioning) {
 
     /** Returns the bucket of a path, and checks a right to the path. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
     public static Bucket require(Connection connection, Found found, Right right) throws SQLException {
-        if (found.entries().size() < 2 || !found.inherited().has(Right.SEE)) {
+        if (found.entries().size() < 2 || !found.inherited().has(Right.SEE) && !found.mayPut()) {
             throw BUCKET_NOT_FOUND.because("there is no such bucket");
         }
         found.inherited().require(found.path(), right);
+        return of(connection, found);
+    }
+
+    /** Returns the bucket of a path that is in one. Checks no rights. */
+    public static Bucket of(Connection connection, Found found) throws SQLException {
         return new Bucket(found.space(), found.entries().get(1), versioning(connection, found));
     }
 

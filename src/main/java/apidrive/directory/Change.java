@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.common.name.FileName;
@@ -246,7 +247,25 @@ public final class Change {
     /** Returns a folder, creating it and its parents if they are missing. */
     public Found folder(FilePath path) throws SQLException {
         encryption.requireNames(path);
+        return folder(path, Optional.empty());
+    }
+
+    /** Returns the folder for a write of this file, creating it and its parents if they are missing. */
+    public Found folderOf(FilePath file) throws SQLException {
+        encryption.requireNames(file.parent());
+        return folder(file.parent(), Optional.of(file));
+    }
+
+    /** A policy can allow a file without allowing all files in its folder. */
+    private Found folder(FilePath path, Optional<FilePath> file) throws SQLException {
         Found found = PathLookup.find(connection, path, caller);
+        if (file.isPresent() && !found.inherited().has(Right.CHANGE) && !found.mayPut() && !path.isPublic()) {
+            Found own = PathLookup.find(connection, file.get(), caller);
+            if (own.mayPut()) {
+                found = new Found(found.space(), path, found.entries(), found.inherited(),
+                        found.rights().or(new Rights(Set.of(Right.ADD))), own.grants());
+            }
+        }
         if (found.exists()) {
             return found;
         }
@@ -257,13 +276,14 @@ public final class Change {
             Optional<Long> created = EntryRows.insertFolder(connection, found.space(), entries.get(entries.size() - 1),
                     key, caller.uploader(path), caller.ownerId(path), now);
             if (created.isEmpty()) {
-                return folder(path);  // another transaction created it meanwhile
+                return folder(path, file);  // another transaction created it meanwhile
             }
             entries.add(created.get());
             rows.addEntry(path, key);
         }
+        Rights rights = found.mayPut() ? found.rights() : found.inherited();
         return new Found(found.space(), path, entries, found.inherited(),
-                caller.uploader(path) == null ? found.inherited() : Rights.ALL);
+                caller.uploader(path) == null ? rights : Rights.ALL, found.grants());
     }
 
     /**
@@ -301,7 +321,7 @@ public final class Change {
         }
         Optional<EntryRows.Locked> existing = holder.map(Renames.Holder::row);
         if (existing.isPresent()) {
-            Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
+            Rights rights = folder.inherited().has(Right.CHANGE) || folder.mayPut() ? Rights.ALL
                     : PathLookup.find(connection, folder.path().child(key), caller).rights();
             if (rights.has(Right.SEE)) {
                 Optional<FileVersion> current = current(folder.space(), existing.get(), key);

@@ -113,9 +113,9 @@ public final class Directory {
         return database.inSnapshot(connection -> {
             EncryptionRule.check(connection, path, caller);
             Found found = PathLookup.find(connection, path, caller);
-            if (found.isVisible()) {
+            if (found.isVisible() || found.exists() && found.mayPut()) {
                 condition.require(Optional.of(FileLookup.current(connection, found)));
-                found.require(Right.CHANGE);
+                found.require(found.rightToWrite());
             } else {
                 found.require(Right.ADD);
                 condition.require(Optional.empty());
@@ -172,7 +172,7 @@ public final class Directory {
     /** Writes a file as a part of a change. */
     public static WrittenVersion put(Change change, FilePath path, Precondition condition, VersionDraft draft)
             throws SQLException {
-        Found folder = change.folder(path.parent());
+        Found folder = change.folderOf(path);
         change.addContent(folder.space(), draft);
         WrittenVersion written = change.write(folder, path.key(), draft, condition);
         change.log(Action.WRITE, written.file());

@@ -6,11 +6,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.right.BucketAction;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
 
 /** Finds the entries of a path, and the caller's rights to them. Each read and each change of a file begins here. */
 public final class PathLookup {
@@ -24,7 +27,8 @@ public final class PathLookup {
                   FROM found, LATERAL (SELECT entry FROM directory.entry
                                         WHERE space = found.space AND parent = found.entry
                                           AND key = (?::text[])[depth + 1] OFFSET 0) AS child)
-            SELECT found.space, found.entry, depth, is_recursive, may_see, may_read, may_add, may_change, may_delete
+            SELECT found.space, found.entry, depth, is_recursive, may_see, may_read, may_add, may_change, may_delete,
+                   subject = 'bucket'
               FROM found LEFT JOIN directory.right AS granted
                                 ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)
                AND (ends_at IS NULL OR ends_at > now())
@@ -50,8 +54,10 @@ public final class PathLookup {
      * @param entries   their numbers, from the top folder down
      * @param inherited the caller's rights to everything in the last of these entries
      * @param rights    the caller's rights to the last of these entries, the inherited ones included
+     * @param grants    what a policy or ACL allows others at the whole path; both kinds of rights include it
      */
-    public record Found(int space, FilePath path, List<Long> entries, Rights inherited, Rights rights) {
+    public record Found(int space, FilePath path, List<Long> entries, Rights inherited, Rights rights,
+            BucketGrants grants) {
         /** Whether all entries of the path exist. */
         public boolean exists() {
             return entries.size() == path.keys().size() + 1;
@@ -67,6 +73,16 @@ public final class PathLookup {
             rights.require(path, right);
         }
 
+        /** Whether a policy or ACL lets the caller replace the file, or those in the folder, even unseen. */
+        public boolean mayPut() {
+            return grants.allows(BucketAction.PUT_OBJECT);
+        }
+
+        /** The right that writing the file needs. */
+        public Right rightToWrite() {
+            return exists() && !mayPut() ? Right.CHANGE : Right.ADD;
+        }
+
         /** The number of the last entry that exists. */
         public long last() {
             return entries.get(entries.size() - 1);
@@ -74,7 +90,7 @@ public final class PathLookup {
     }
 
     /** A row of {@link #FIND}: an entry of the path, and one right that the caller has to it, if any. */
-    private record Step(int space, long entry, int depth, boolean isRecursive, Rights granted) {
+    private record Step(int space, long entry, int depth, boolean isRecursive, Rights granted, boolean isOpenBucket) {
     }
 
     private PathLookup() {
@@ -84,16 +100,20 @@ public final class PathLookup {
     public static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
         List<String> subjects = caller.withoutLimit().subjectList(connection);
         List<Step> steps = Sql.rows(connection, FIND,
-                row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4), Rights.of(row)),
-                path.space(), connection.createArrayOf("text", path.keys().toArray()),
-                connection.createArrayOf("text", subjects.toArray()));
+                row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4), Rights.of(row),
+                        row.getBoolean(10)),
+                path.space(), connection.createArrayOf("text", path.keys().toArray()), connection.createArrayOf("text",
+                        Stream.concat(subjects.stream(), Stream.of(Subjects.BUCKET)).toArray()));
         if (steps.isEmpty()) {
-            return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE);
+            return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE, BucketGrants.NONE);
         }
         int last = steps.get(steps.size() - 1).depth();
         Rights inherited = caller.isStillAdministrator(subjects) ? Rights.ALL : Rights.NONE;
         Rights own = Rights.NONE;
         for (Step step : steps) {
+            if (step.isOpenBucket() || caller.isGuest()) {
+                continue;
+            }
             if (step.isRecursive()) {
                 inherited = inherited.or(step.granted());
             } else if (step.depth() == last) {
@@ -101,8 +121,15 @@ public final class PathLookup {
             }
         }
         List<Long> entries = steps.stream().map(Step::entry).distinct().toList();
-        return new Found(steps.get(0).space(), path, entries, caller.limit().within(path, entries, inherited),
-                caller.limit().at(path, entries, inherited.or(own)));
+        int space = steps.get(0).space();
+        BucketGrants grants = BucketGrants.NONE;
+        if (!inherited.equals(Rights.ALL) && !caller.isLink() && !caller.limit().isLimited()
+                && steps.stream().anyMatch(Step::isOpenBucket)) {
+            grants = BucketGrants.at(connection, space, path, entries, subjects);
+            inherited = inherited.or(path.isFolder() ? grants.rightsToFolder() : grants.rights());
+        }
+        return new Found(space, path, entries, caller.limit().within(path, entries, inherited),
+                caller.limit().at(path, entries, inherited.or(own)), grants);
     }
 
     /** Finds a file or folder that the caller may see. Throws FILE_NOT_FOUND. */

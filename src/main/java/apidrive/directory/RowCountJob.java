@@ -56,6 +56,11 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
                  UNION ALL SELECT space, 0 FROM directory.right
                  UNION ALL SELECT space, COALESCE(octet_length(secret), 0) FROM directory.share
+                 UNION ALL SELECT space, octet_length(name) FROM directory.bucket_name
+                 UNION ALL SELECT space, COALESCE(octet_length(policy), 0) FROM directory.open_bucket
+                 UNION ALL SELECT space, octet_length(key) FROM directory.bucket_grant
+                 UNION ALL SELECT space, octet_length(key) FROM directory.object_acl
+                 UNION ALL SELECT space, 0 FROM directory.access_control
                  UNION ALL SELECT space, 0 FROM directory.tag
                  UNION ALL SELECT space, 0 FROM directory.entry_tag
                  UNION ALL SELECT space, pg_column_size(properties) FROM directory.dead_properties

@@ -278,7 +278,7 @@ public final class Spaces {
      * Returns a bound for {@link #remainingQuota} that does not depend on what the space contains: the next power of
      * two above its quota.
      */
-    static long quotaBound(Connection connection, String name) throws SQLException {
+    public static long quotaBound(Connection connection, String name) throws SQLException {
         return Sql.first(connection, QUOTA, row -> Long.highestOneBit(row.getLong(1)) << 1, name)
                 .filter(bound -> bound >= 0).orElse(Long.MAX_VALUE);
     }

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 /** The failures of API Drive: the status and title that a caller sees (RFC 9457 §3.1). */
 public enum Problem {
     MALFORMED(400, "Malformed request"),
+    MALFORMED_POLICY(400, "The bucket policy is malformed or not supported"),
+    ACLS_DISABLED(400, "The bucket does not allow ACLs"),
     UNAUTHENTICATED(401, "Sign in first"),
     FORBIDDEN(403, "Not allowed"),
     /** The request would store plain text in an encrypted space, or needs a feature that such a space lacks. */

@@ -86,6 +86,11 @@ public enum Format {
         return only(JsonDocuments.read(body, MAX_SMALL_TOKENS));
     }
 
+    /** Reads a JSON document like {@link #readSmallJson}, and also throws MALFORMED if an object repeats a name. */
+    public static Document readStrictJson(byte[] body) {
+        return only(JsonDocuments.readStrictly(body, MAX_SMALL_TOKENS));
+    }
+
     private static Document only(List<Document> documents) {
         if (documents.size() != 1) {
             throw MALFORMED.because("the body holds " + documents.size() + " documents, not one");

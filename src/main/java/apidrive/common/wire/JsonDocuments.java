@@ -33,7 +33,17 @@ final class JsonDocuments {
 
     /** An object, or an array of objects. */
     static List<Document> read(byte[] body, long maxTokens) {
+        return read(body, maxTokens, false);
+    }
+
+    /** Reads like {@link #read(byte[], long)}, and refuses an object that repeats a name. */
+    static List<Document> readStrictly(byte[] body, long maxTokens) {
+        return read(body, maxTokens, true);
+    }
+
+    private static List<Document> read(byte[] body, long maxTokens, boolean isStrict) {
         try (JsonParser parser = parser(body, maxTokens)) {
+            parser.configure(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, isStrict);
             List<Document> documents = new ArrayList<>();
             if (parser.nextToken() == JsonToken.START_OBJECT) {
                 documents.add(document(parser, 0));
@@ -50,7 +60,7 @@ final class JsonDocuments {
         } catch (StreamConstraintsException e) {
             throw MALFORMED.because("the body has too many JSON values, or one that is too long", e);
         } catch (IOException e) {
-            throw MALFORMED.because("the body is not JSON", e);
+            throw MALFORMED.because("the body is not JSON" + (isStrict ? ", or an object has a name twice" : ""), e);
         }
     }
 

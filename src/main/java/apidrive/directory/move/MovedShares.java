@@ -20,13 +20,13 @@ import apidrive.directory.share.Shares;
  */
 final class MovedShares {
     private static final int ROWS = 3;  // of one share: right, share and origin
-    /** Waits for downloads that are being counted. Skips suspended shares, and those for the owner of the target. */
+    /** Waits for downloads that are being counted. Skips suspended shares, open buckets, and the target's owner. */
     private static final String COPY = MovedTree.WITH_MOVED + """
             , surviving AS (
                 SELECT target, moved.entry AS shared, found.* FROM moved, LATERAL (
                        SELECT * FROM directory.right JOIN directory.share USING (space, entry, subject)
-                        WHERE space = source AND entry = old AND subject <> ? AND (may_see OR may_add)
-                          AND (ends_at IS NULL OR ends_at > now()) FOR UPDATE) AS found),
+                        WHERE space = source AND entry = old AND subject NOT IN (?, 'bucket')
+                          AND (may_see OR may_add) AND (ends_at IS NULL OR ends_at > now()) FOR UPDATE) AS found),
             rights AS (
                 INSERT INTO directory.right (space, entry, subject, is_recursive, may_see, may_read, may_add,
                                              may_change, may_delete, ends_at)

@@ -43,7 +43,8 @@ public final class Origins {
     private static final String DELETE =
             "DELETE FROM directory.origin WHERE kind = ? AND target = ? AND space IS NOT DISTINCT FROM ?::integer";
     private static final String DELETE_EARLIER =
-            DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) RETURNING needs_review";
+            DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) AND (NOT ? OR credential = ?::uuid)"
+            + " RETURNING needs_review";
     /**
      * Inserts nothing if the credential or session has ended since the request was authenticated, or if the account
      * behind a token is not the one that was locked: a token can be deleted and imported, or suspended and kept.
@@ -102,6 +103,19 @@ public final class Origins {
      * @return the account whose reset will suspend the thing; for a token or link of the drive, that of its creator
      */
     public static Optional<UUID> record(Connection connection, Target target, Audit.Actor actor) throws SQLException {
+        return record(connection, target, actor, false);
+    }
+
+    /**
+     * Records an origin like {@link #record}, but keeps those of other credentials. It is for a thing to which several
+     * clients add, so that a later addition does not hide an intruder's.
+     */
+    public static void add(Connection connection, Target target, Audit.Actor actor) throws SQLException {
+        record(connection, target, actor, true);
+    }
+
+    private static Optional<UUID> record(Connection connection, Target target, Audit.Actor actor, boolean isAddition)
+            throws SQLException {
         UUID session = actor.session().orElse(null);
         UUID credential = actor.credential().orElse(null);
         if (session == null && credential == null) {
@@ -114,7 +128,7 @@ public final class Origins {
             addSponsor(connection, target.id(), account.get());
         }
         boolean wasInReview = Sql.rows(connection, DELETE_EARLIER, row -> row.getBoolean(1), kind.text(), target.id(),
-                space, !kind.hasSeveralOrigins(), account.orElse(null)).contains(true);
+                space, !kind.hasSeveralOrigins(), account.orElse(null), isAddition, credential).contains(true);
         boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
                 account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
                 credential, account.orElse(null), session, actor.account().orElse(null))

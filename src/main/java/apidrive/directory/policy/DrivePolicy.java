@@ -17,21 +17,24 @@ import java.util.Optional;
  * @param isRegistrationOpen whether people can create their own accounts
  * @param defaultQuota       the quota of new accounts in bytes; empty for none
  * @param mayPeopleAddStores whether accounts that are not administrators can add clouds and desktop members
+ * @param allowsPublicBuckets whether S3's policies and ACLs can allow anything to everybody, or to all accounts
  */
 public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
-        boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores) {
+        boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores,
+        boolean allowsPublicBuckets) {
     /** The policy of a new drive. */
-    public static final DrivePolicy OPEN =
-            new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS, false, Optional.empty(), false);
+    public static final DrivePolicy OPEN = new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS,
+            false, Optional.empty(), false, true);
     /** What a node assumes until it has learned the policy of the drive that it joins. */
     public static final DrivePolicy PRIVATE =
-            new DrivePolicy(true, PublicAccess.NONE, List.of(), false, Optional.empty(), false);
+            new DrivePolicy(true, PublicAccess.NONE, List.of(), false, Optional.empty(), false, false);
 
     public static final String PUBLIC_ACCESS = "PublicAccess";
     public static final String OLDER_PROTOCOLS = "OlderProtocols";
     public static final String REGISTRATION = "Registration";
     public static final String DEFAULT_QUOTA = "DefaultQuota";
     public static final String PEOPLE_ADD_STORES = "PeopleAddStores";
+    public static final String PUBLIC_BUCKETS = "PublicBuckets";
     private static final String IS_CLAIMED = "IsClaimed";
 
     public DrivePolicy {
@@ -56,7 +59,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public Document toDocument() {
         return new Document().with(IS_CLAIMED, isClaimed).with(PUBLIC_ACCESS, publicAccess.text())
                 .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
-                .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores);
+                .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
+                .with(PUBLIC_BUCKETS, allowsPublicBuckets);
     }
 
     /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
@@ -67,7 +71,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 changes.get(OLDER_PROTOCOLS).map(DrivePolicy::systems).orElse(olderProtocols),
                 flag(changes, REGISTRATION).orElse(isRegistrationOpen),
                 hasQuota ? changes.get(DEFAULT_QUOTA).map(DrivePolicy::bytes) : defaultQuota,
-                flag(changes, PEOPLE_ADD_STORES).orElse(mayPeopleAddStores));
+                flag(changes, PEOPLE_ADD_STORES).orElse(mayPeopleAddStores),
+                flag(changes, PUBLIC_BUCKETS).orElse(allowsPublicBuckets));
     }
 
     /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
@@ -75,7 +80,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
         return new DrivePolicy(isClaimed,
                 publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
                 olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
-                isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores);
+                isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores,
+                allowsPublicBuckets);
     }
 
     private static Optional<Boolean> flag(Document changes, String member) {

@@ -103,6 +103,18 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return this;
     }
 
+    /**
+     * Returns the caller as an S3 client in a bucket of another space. A guest has only what the bucket's policy and
+     * ACLs allow, because S3 shows earlier versions that a share must not give.
+     */
+    public Caller asGuest() {
+        return withSubject(Subjects.GUEST);
+    }
+
+    public boolean isGuest() {
+        return otherSubjects.contains(Subjects.GUEST);
+    }
+
     public boolean isLink() {
         return otherSubjects.stream().anyMatch(subject -> subject.startsWith(Subjects.LINK));
     }

@@ -10,14 +10,25 @@ public final class Subjects {
     public static final String EVERYBODY = "everybody";
     /** Clients of SOS and dtfc, whose protocols decide which files they may write. */
     static final String PROTOCOL = "protocol";
+    /** All clients that are signed in with an account. Only the ACLs of S3 name it. */
+    public static final String ACCOUNTS = "accounts";
+    /** The share of a bucket that is open to others. No caller has this subject. */
+    public static final String BUCKET = "bucket";
+    /** Marks a {@linkplain Caller#asGuest guest}. No right names it. */
+    static final String GUEST = "guest";
     static final String LINK = "link ";
+    private static final String ACCOUNT = "account ";
 
     private Subjects() {
     }
 
     /** An account or a group. */
     public static String account(UUID id) {
-        return "account " + id;
+        return ACCOUNT + id;
+    }
+
+    public static boolean isAccount(String subject) {
+        return subject.startsWith(ACCOUNT);
     }
 
     /** An IPv4 address or an IPv6 /64 network, in the format of {@link apidrive.http.limit.ClientAddresses#client}. */

@@ -1,5 +1,7 @@
 package apidrive.directory.s3;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -82,6 +84,9 @@ public final class KeyDeletions {
     private static Optional<String> delete(Change change, Deletion deletion) throws SQLException {
         ObjectKey key = deletion.key();
         Found found = PathLookup.find(change.connection(), key.path(), change.caller());
+        if (change.caller().isGuest() && (deletion.versionId().isPresent() || !found.rights().has(Right.DELETE))) {
+            throw FORBIDDEN.because("the owner of this bucket does not let you delete this key or version");
+        }
         KeyHistory history = KeyHistory.of(change.connection(), key, found, Right.DELETE);
         LockRows.requireRemovable(change.connection(), found.space(), found.path(), change.caller());
         Optional<KeyHistory.Item> item = history.find(deletion.versionId());

@@ -72,7 +72,7 @@ public final class KeyListing {
     /** A caller that is limited to a folder in the bucket gets its keys, or the common prefix on the way to it. */
     private <T> Page<Line<T>> page(String space, String name, Caller caller, KeyQuery wanted, Lines<T> lines) {
         return database.inSnapshot(snapshot -> TimeLimit.run(snapshot, TimeLimit.OF_REQUEST, connection -> {
-            Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
+            Bucket bucket = Bucket.requireListable(connection, space, name, caller, wanted.prefix());
             String allowed = Bucket.keyPrefix(space, name, caller);
             if (wanted.prefix().startsWith(allowed)) {
                 return lines.read(connection, bucket, wanted);

@@ -77,12 +77,15 @@ public final class Keys {
         key.requireLength();
         return database.inSnapshot(connection -> {
             Found found = PathLookup.find(connection, key.path(), caller);
-            Bucket bucket = Bucket.require(connection, found, found.exists() ? Right.CHANGE : Right.ADD);
+            Bucket bucket = Bucket.require(connection, found, found.rightToWrite());
             Optional<FileVersion> current =
                     found.exists() ? Optional.of(FileLookup.current(connection, found)) : Optional.empty();
             condition.require(current);
             LockRows.requireWritable(connection, found.space(), found.exists() ? found.path() : found.path().parent(),
                     caller);
+            if (caller.isGuest()) {
+                return Spaces.quotaBound(connection, key.space());  // an early refusal would reveal the used bytes
+            }
             long freed = bucket.versioning() == Bucket.Versioning.ENABLED ? 0
                     : current.map(file -> file.object().size()).orElse(0L);
             return Spaces.remainingQuota(connection, key.space(), freed);
@@ -144,7 +147,7 @@ public final class Keys {
             KeyAttributes attributes, Precondition condition) throws SQLException {
         Connection connection = change.connection();
         FilePath path = key.path();
-        Bucket bucket = Bucket.require(connection, folder, Right.SEE);
+        Bucket bucket = Bucket.of(connection, folder);
         WrittenVersion written =
                 change.write(folder, path.key(), draft.withDefaults(StatMetadata.stat(draft.metadata())), condition);
         if (!attributes.tags().isEmpty()) {
@@ -178,8 +181,11 @@ public final class Keys {
     /** Returns the folder of a key. Creates missing folders, but not the bucket. */
     private static Found folder(Change change, ObjectKey key) throws SQLException {
         key.requireLength();
+        if (change.caller().isGuest()) {
+            return change.folderOf(key.path());  // a missing bucket has no grants
+        }
         Found found = PathLookup.find(change.connection(), key.path().parent(), change.caller());
-        if (found.isVisible()) {
+        if (found.isVisible() && found.inherited().has(Right.SEE)) {
             return found;
         }
         Bucket.require(change.connection(), found, Right.ADD);

@@ -33,7 +33,7 @@ public final class MultipartRows {
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
                    is_full_checksum, entity_tag, version_id, checksum::text
               FROM directory.multipart_upload JOIN directory.space USING (space)
-             WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential = ?::uuid)""";
+             WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid)""";
     private static final String RENEW =
             "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
     private static final String EXPIRE =
@@ -48,8 +48,8 @@ public final class MultipartRows {
                    (SELECT sum(size) FROM directory.part WHERE space = listed.space AND upload = listed.upload),
                    listed.created_at, ends_at
               FROM directory.multipart_upload AS listed JOIN directory.space USING (space)
-             WHERE space = ? AND entity_tag IS NULL AND ends_at > ? AND (NOT ? OR credential = ?::uuid)
-               AND %s
+             WHERE space = ? AND entity_tag IS NULL AND ends_at > ?
+               AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid) AND %s
              ORDER BY %s, upload LIMIT ?""";
     private static final String BY_AGE =
             UNFINISHED.formatted("(listed.created_at, upload) > (?, ?)", "listed.created_at");
@@ -77,7 +77,7 @@ public final class MultipartRows {
     /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */
     static Multipart get(Connection connection, int space, UUID id, Caller caller, Instant now) throws SQLException {
         return Sql.first(connection, FIND, row -> upload(row, space, id), space, id, now,
-                caller.limit().isLimited(), caller.credential().orElse(null)).orElseThrow(Multipart::notFound);
+                seesOnlyOwn(caller), caller.credential().orElse(null)).orElseThrow(Multipart::notFound);
     }
 
     /** Locks an upload until the transaction ends, and postpones its expiry. Throws UPLOAD_NOT_FOUND. */
@@ -106,7 +106,7 @@ public final class MultipartRows {
     static Page<Multipart.Summary> byAge(Connection connection, int space, Caller caller, Instant now,
             Optional<Multipart.Summary> after) throws SQLException {
         PageBuilder<Multipart.Summary> page = new PageBuilder<>(PageLimit.STREAMED, MultipartRows::textBytes);
-        return page.read(connection, BY_AGE, MultipartRows::summary, space, now, caller.limit().isLimited(),
+        return page.read(connection, BY_AGE, MultipartRows::summary, space, now, seesOnlyOwn(caller),
                 caller.credential().orElse(null), after.map(Multipart.Summary::createdAt).orElse(Instant.EPOCH),
                 after.map(Multipart.Summary::id).orElse(new UUID(0, 0)), page.wanted());
     }
@@ -116,9 +116,14 @@ public final class MultipartRows {
             Multipart.Query query) throws SQLException {
         PageBuilder<Multipart.Summary> page =
                 new PageBuilder<>(PageLimit.ofAnswer(query.limit()), MultipartRows::textBytes);
-        return page.read(connection, BY_KEY, MultipartRows::summary, space, now, caller.limit().isLimited(),
+        return page.read(connection, BY_KEY, MultipartRows::summary, space, now, seesOnlyOwn(caller),
                 caller.credential().orElse(null), query.bucket(), query.prefix(), query.afterKey(),
                 query.afterId().orElse(FileName.AFTER_ALL), page.wanted());
+    }
+
+    /** Anonymous guests have no credential, so they count as one. */
+    private static boolean seesOnlyOwn(Caller caller) {
+        return caller.limit().isLimited() || caller.isGuest();
     }
 
     private static Multipart.Summary summary(ResultSet row) throws SQLException {

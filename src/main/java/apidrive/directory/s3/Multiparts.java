@@ -32,8 +32,9 @@ import apidrive.object.PartList;
 /**
  * The multipart uploads of private spaces. Each change is one transaction that locks the upload's row, so each part
  * either becomes a part of the file or is released, never both. The caller needs the rights to add and delete in the
- * whole space; a limited credential has only the uploads that it started. Methods throw UPLOAD_NOT_FOUND, and the
- * errors of {@link Keys}. Thread-safe.
+ * whole space, or is a guest that {@link apidrive.directory.access.BucketGuests} has admitted. A guest and a limited
+ * credential have only the uploads that they started. Methods throw UPLOAD_NOT_FOUND, and the errors of {@link Keys}.
+ * Thread-safe.
  */
 public final class Multiparts {
     /** Unfinished uploads in a space. Limits the memory that their list needs. */
@@ -56,14 +57,15 @@ public final class Multiparts {
         key.requireLength();
         return directory.change(Action.UPLOAD, key.path(), caller, change -> {
             PathLookup.Found found = PathLookup.find(change.connection(), key.path(), caller);
-            Bucket.require(change.connection(), found, found.exists() ? Right.CHANGE : Right.ADD);
+            Bucket.require(change.connection(), found, found.rightToWrite());
             int space = requireSpace(change.connection(), key.space(), caller);
             change.requireContent(settings.label(), settings.metadata());
             if (!settings.tags().isEmpty()) {
                 change.require(Action.ANNOTATE);
             }
-            if (MultipartRows.countUnfinished(change.connection(), space) >= MAX_UNFINISHED) {
-                throw QUOTA_EXCEEDED.because("a space has at most " + MAX_UNFINISHED + " unfinished uploads");
+            int most = caller.isGuest() ? MAX_UNFINISHED / 2 : MAX_UNFINISHED;  // leaves room for the owner
+            if (MultipartRows.countUnfinished(change.connection(), space) >= most) {
+                throw QUOTA_EXCEEDED.because("a space has at most " + most + " unfinished uploads");
             }
             Multipart upload = new Multipart(space, UUID.randomUUID(), key, settings, Optional.empty());
             MultipartRows.insert(change, upload);
@@ -109,7 +111,8 @@ public final class Multiparts {
     /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */
     public long room(Multipart upload, Caller caller, int number) {
         return database.inSnapshot(connection -> {
-            long room = Spaces.roomFor(connection, PathLookup.find(connection, upload.key().path(), caller));
+            long room = caller.isGuest() ? Spaces.quotaBound(connection, upload.key().space())
+                    : Spaces.roomFor(connection, PathLookup.find(connection, upload.key().path(), caller));
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
         });
     }
@@ -180,7 +183,9 @@ public final class Multiparts {
     /** Checks the caller's rights, and returns the number of the space. */
     private static int requireSpace(Connection connection, String name, Caller caller) throws SQLException {
         PathLookup.Found top = PathLookup.find(connection, FilePath.parse(name, ""), caller.withoutLimit());
-        top.inherited().require(top.path(), Right.ADD, Right.DELETE);
+        if (!caller.isGuest()) {
+            top.inherited().require(top.path(), Right.ADD, Right.DELETE);
+        }
         return top.space();
     }
 }

@@ -17,7 +17,7 @@ import apidrive.directory.history.History;
  * Takes versions out of the view of S3 clients, as a part of a change. They become history, which only the other
  * protocols show. Backup programs expect a deletion to free space, so there is an exception: in a bucket that was
  * created through S3 and never had versioning, the versions that S3 wrote are deleted for good. That does not
- * apply to what was moved there, or a thief could destroy the files of any folder.
+ * apply to what was moved there, or a thief could destroy the files of any folder. Nor does it apply to guests.
  */
 record VersionRetirement(Change change, Bucket bucket, FilePath path, long file) {
     private static final String LEAVES_NO_HISTORY = """
@@ -91,7 +91,7 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
     }
 
     private boolean leavesNoHistory(int number) throws SQLException {
-        return Sql.first(change.connection(), LEAVES_NO_HISTORY, row -> true, bucket.space(), bucket.entry(), file,
-                number, file).isPresent();
+        return !change.caller().isGuest() && Sql.first(change.connection(), LEAVES_NO_HISTORY, row -> true,
+                bucket.space(), bucket.entry(), file, number, file).isPresent();
     }
 }

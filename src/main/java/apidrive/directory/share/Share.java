@@ -22,7 +22,8 @@ import apidrive.directory.right.Rights;
  *
  * @param path      the current path; for an entry in the trash, its path before deletion
  * @param subject   one of {@link apidrive.directory.right.Subjects}
- * @param with      name of the account or group, or the address; empty for a link and for everybody
+ * @param with      name of the account or group, or the address; empty for a link and for everybody. For a bucket:
+ *                  {@code everybody}, {@code all accounts}, or names with commas; empty if no grant is in force
  * @param creator   empty if an administrator's token created the share
  * @param createdBy display name of the creator
  */
@@ -32,7 +33,9 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
-                   COALESCE(receiver.name, substring(subject FROM '^address (.*?)(?:/32)?$')) AS receiver_name,
+                   COALESCE(receiver.name, substring(subject FROM '^address (.*?)(?:/32)?$'),
+                            CASE WHEN subject = 'bucket' THEN directory.audience(share.space, share.entry) END)
+                       AS receiver_name,
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
                    COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry
@@ -62,7 +65,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         return rights.granted().isEmpty();
     }
 
-    /** One of {@code link}, {@code account} (also for a group), {@code address} and {@code everybody}. */
+    /** {@code link}, {@code account} (also for a group), {@code address}, {@code everybody} or {@code bucket}. */
     public String kind() {
         return subject.split(" ")[0];
     }

@@ -302,6 +302,9 @@ public final class Shares {
     }
 
     private static String recipientAndRights(Share share) {
+        if (share.subject().equals(Subjects.BUCKET)) {
+            return Subjects.BUCKET;
+        }
         return share.kind() + " " + share.with().orElse(share.id().toString()) + " " + share.rights().texts();
     }
 }

@@ -1,0 +1,184 @@
+package apidrive.directory.access;
+
+import static apidrive.common.problem.Problem.ACLS_DISABLED;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.share.Shares;
+
+/**
+ * Reads and changes who else may use a bucket. Only its owner or a member of its group can, and changes need a
+ * credential without a limit. Methods throw BUCKET_NOT_FOUND and FORBIDDEN; those that open a bucket also throw the
+ * errors of {@link BucketNames#claim}. Thread-safe.
+ */
+public record BucketAccess(Directory directory, Database database) {
+    private static final String READ = "SELECT policy, acl FROM directory.open_bucket WHERE space = ? AND bucket = ?";
+    private static final String IS_PUBLIC = """
+            SELECT FROM directory.grant_in_force
+             WHERE space = ? AND bucket = ? AND file = 0 AND subject NOT LIKE 'account %' LIMIT 1""";
+    private static final String SET_POLICY =
+            "UPDATE directory.open_bucket SET policy = ? WHERE space = ? AND bucket = ?";
+    private static final String SET_ACL = "UPDATE directory.open_bucket SET acl = ? WHERE space = ? AND bucket = ?";
+    private static final String DELETE_GRANTS =
+            "DELETE FROM directory.bucket_grant WHERE space = ? AND bucket = ? AND is_from_acl = ?";
+    private static final String INSERT_GRANT = """
+            INSERT INTO directory.bucket_grant (space, bucket, is_from_acl, number, subject, actions, key, is_prefix)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+    private static final String ACCOUNT = "SELECT account FROM directory.account WHERE name = ?";
+
+    /**
+     * What the owner of a bucket has set.
+     *
+     * @param policy   as the client sent it
+     * @param isPublic whether the policy or the bucket's ACL allows anything now to everybody or to all accounts
+     */
+    public record Settings(Optional<String> policy, CannedAcl acl, AccessControls controls, boolean isPublic) {
+    }
+
+    private interface Step {
+        void on(BucketShare share, Settings before) throws SQLException;
+    }
+
+    public Settings get(String space, String name, Caller caller) {
+        return database.inSnapshot(connection -> {
+            Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
+            requireOwner(connection, Bucket.path(space, name), caller.withoutLimit());
+            return read(connection, bucket);
+        });
+    }
+
+    /** Replaces or deletes the policy. Throws MALFORMED_POLICY. */
+    public void setPolicy(String space, String name, Caller caller, Optional<String> policy) {
+        BucketPolicy reader = new BucketPolicy(name, this::subject);
+        List<Grant> grants = policy.map(reader::read).orElse(List.of());
+        change(space, name, caller, (share, before) -> {
+            before.controls().require(grants);
+            replaceGrants(share, false, grants, policy.orElse(null));
+        });
+    }
+
+    /** Replaces the ACL of the bucket, but not those of its objects. Throws ACLS_DISABLED. */
+    public void setAcl(String space, String name, Caller caller, CannedAcl acl) {
+        change(space, name, caller, (share, before) -> setAcl(share, before, acl));
+    }
+
+    /** Replaces or deletes the public access block. */
+    public void setBlock(String space, String name, Caller caller, Optional<AccessControls.Block> block) {
+        change(space, name, caller, (share, before) -> save(share,
+                new AccessControls(block, before.controls().ownership(), before.controls().allowsPublicBuckets())));
+    }
+
+    /** Replaces or deletes the ownership controls. Throws ACLS_DISABLED if they would disable the bucket's ACL. */
+    public void setOwnership(String space, String name, Caller caller, Optional<String> ownership) {
+        change(space, name, caller, (share, before) -> setOwnership(share, before, ownership));
+    }
+
+    /** Sets the ACL and the ownership controls of a bucket that this change has created. */
+    public static void setUp(Change change, FilePath path, CannedAcl acl, Optional<String> ownership)
+            throws SQLException {
+        if (acl.isPublic()) {
+            change(change, path, (share, before) -> setAcl(share, before, acl));
+        }
+        if (ownership.isPresent()) {
+            change(change, path, (share, before) -> setOwnership(share, before, ownership));
+        }
+    }
+
+    /** Claims the name of a bucket in the whole drive, and allows others nothing. */
+    public void claimName(String space, String name, Caller caller) {
+        change(space, name, caller, (share, before) -> BucketNames.claim(share.change(), share.bucket(), name));
+    }
+
+    private void change(String space, String name, Caller caller, Step step) {
+        FilePath path = Bucket.path(space, name);
+        directory.run(Action.CONFIGURE, path, caller, change -> {
+            change(change, path, step);
+            change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));
+        });
+    }
+
+    private static void change(Change change, FilePath path, Step step) throws SQLException {
+        Caller caller = change.caller();
+        caller.limit().requireNone();
+        Bucket bucket = Bucket.require(change.connection(), path.space(), path.name(), caller, Right.CHANGE);
+        requireOwner(change.connection(), path, caller);
+        step.on(new BucketShare(change, path, bucket), read(change.connection(), bucket));
+    }
+
+    private static void setAcl(BucketShare share, Settings before, CannedAcl acl) throws SQLException {
+        before.controls().requireAclsEnabled();
+        before.controls().require(acl);
+        replaceGrants(share, true, acl.grantsOfBucket(), acl.text());
+    }
+
+    private static void setOwnership(BucketShare share, Settings before, Optional<String> ownership)
+            throws SQLException {
+        AccessControls controls =
+                new AccessControls(before.controls().block(), ownership, before.controls().allowsPublicBuckets());
+        if (controls.disablesAcls() && before.acl().isPublic()) {
+            throw ACLS_DISABLED.because("the ACL of the bucket must be private before ACLs are disabled");
+        }
+        save(share, controls);
+    }
+
+    private static void save(BucketShare share, AccessControls controls) throws SQLException {
+        controls.save(share.change().connection(), share.bucket());
+        share.change().rows().add(1);
+    }
+
+    /** {@code text} is the policy or the name of the ACL. */
+    private static void replaceGrants(BucketShare share, boolean isAcl, List<Grant> grants, String text)
+            throws SQLException {
+        Connection connection = share.change().connection();
+        Bucket bucket = share.bucket();
+        if (!grants.isEmpty()) {
+            share.open();
+            share.change().rows().add(grants.size(), text);
+        }
+        Sql.run(connection, isAcl ? SET_ACL : SET_POLICY, text, bucket.space(), bucket.entry());
+        Sql.run(connection, DELETE_GRANTS, bucket.space(), bucket.entry(), isAcl);
+        for (int number = 0; number < grants.size(); number++) {
+            Grant grant = grants.get(number);
+            Sql.run(connection, INSERT_GRANT, bucket.space(), bucket.entry(), isAcl, number, grant.subject(),
+                    Sql.array(connection, "text", grant.actions(), Enum::name), grant.key(), grant.isPrefix());
+            share.change().rows().add(0, grant.key());
+        }
+        share.update();
+    }
+
+    private static Settings read(Connection connection, Bucket bucket) throws SQLException {
+        AccessControls controls = AccessControls.read(connection, bucket);
+        boolean isPublic = Sql.first(connection, IS_PUBLIC, row -> true, bucket.space(), bucket.entry()).isPresent();
+        return Sql.first(connection, READ, row -> new Settings(Optional.ofNullable(row.getString(1)),
+                CannedAcl.parse(row.getString(2)), controls, isPublic), bucket.space(), bucket.entry())
+                .orElse(new Settings(Optional.empty(), CannedAcl.PRIVATE, controls, false));
+    }
+
+    private static void requireOwner(Connection connection, FilePath path, Caller caller) throws SQLException {
+        String owner = Shares.owner(connection, path);
+        if (!caller.isAdministrator() && !caller.accountAndGroups(connection).contains(owner)) {
+            throw FORBIDDEN.because("only the owner of a bucket can see or change who may use it");
+        }
+    }
+
+    private Optional<String> subject(String account) {
+        return account.contains("\0") ? Optional.empty()
+                : database.first(ACCOUNT, row -> Subjects.account(row.getObject(1, UUID.class)), account);
+    }
+}

@@ -1,0 +1,76 @@
+package apidrive.directory.access;
+
+import static apidrive.common.problem.Problem.NAME_TAKEN;
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.common.name.FileName;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+
+/**
+ * The names that buckets have claimed in the whole drive. Each space has its own bucket names, so only a claim tells
+ * which bucket another client means. A claim lasts until the bucket is renamed, moved or deleted: closing a bucket for
+ * a while does not let another account take over its URLs. Thread-safe.
+ */
+public record BucketNames(Database database) {
+    /** Keeps one account from taking all good names. */
+    private static final int MAX_PER_SPACE = 100;
+
+    private static final String FIND = """
+            SELECT space.name, space, bucket FROM directory.bucket_name AS claim JOIN directory.space USING (space)
+             WHERE claim.name = ?""";
+    private static final String FIND_FOREIGN = FIND + """
+
+            AND NOT EXISTS (
+                SELECT FROM directory.space AS own
+                  JOIN directory.entry AS top ON top.space = own.space AND top.parent IS NULL AND top.key = '/'
+                  JOIN directory.entry AS folder ON folder.space = own.space AND folder.parent = top.entry
+                 WHERE own.name = ? AND folder.key = claim.name || '/')""";
+    private static final String INSERT =
+            "INSERT INTO directory.bucket_name (name, space, bucket) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
+    private static final String LOCK =
+            "SELECT FROM directory.bucket_name WHERE name = ? AND space = ? AND bucket = ? FOR UPDATE";
+    private static final String COUNT = "SELECT count(*) FROM directory.bucket_name WHERE space = ?";
+
+    /** The bucket that has a name: the name and the number of its space, and the number of its folder. */
+    public record Claim(String spaceName, int space, long entry) {
+    }
+
+    /** Returns the bucket that has claimed a name. Checks no rights. */
+    public Optional<Claim> find(String name) {
+        return first(FIND, name);
+    }
+
+    /** Returns the bucket that has claimed a name, unless {@code ownSpace} has a bucket of that name. */
+    public Optional<Claim> findForeign(String name, String ownSpace) {
+        return first(FIND_FOREIGN, name, ownSpace);
+    }
+
+    /**
+     * Claims the name of a bucket unless it has done so, and locks the claim until the change ends. Checks no rights.
+     * Throws NAME_TAKEN and QUOTA_EXCEEDED.
+     */
+    public static void claim(Change change, Bucket bucket, String name) throws SQLException {
+        Connection connection = change.connection();
+        if (Sql.run(connection, INSERT, name, bucket.space(), bucket.entry()) > 0) {
+            change.rows().add(1, name);
+            if (Sql.first(connection, COUNT, row -> row.getLong(1), bucket.space()).orElseThrow() > MAX_PER_SPACE) {
+                throw QUOTA_EXCEEDED.because("a space can open at most " + MAX_PER_SPACE + " buckets to others");
+            }
+        } else if (Sql.first(connection, LOCK, row -> true, name, bucket.space(), bucket.entry()).isEmpty()) {
+            throw NAME_TAKEN.because("a bucket that others can use needs a name that is unique in the drive, and "
+                    + "another space has claimed '" + name + "'; rename your bucket");
+        }
+    }
+
+    private Optional<Claim> first(String query, Object... names) {
+        FileName.requireCharacters(names[0].toString());
+        return database.first(query, row -> new Claim(row.getString(1), row.getInt(2), row.getLong(3)), names);
+    }
+}
