@@ -45,6 +45,7 @@ import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
+import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyDeletions;
 import apidrive.directory.s3.KeyListing;
@@ -170,8 +171,9 @@ final class DriveModule implements AutoCloseable {
     }
 
     private Protocol s3(Database database) {
-        S3Storage storage = new S3Storage(new Buckets(directory, database), new Keys(directory, database),
-                new KeyDeletions(directory), new KeyListing(database), new Multiparts(directory, database), responder);
+        S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
+                new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
+                new Multiparts(directory, database), responder);
         return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
     }

@@ -6,7 +6,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.UUID;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
@@ -87,10 +86,5 @@ public record Bucket(int space, long entry, Versioning versioning) {
             throw MALFORMED.because("the name of a bucket contains no slash");
         }
         return FilePath.parse(space, name + "/");
-    }
-
-    /** Returns the id for a new version or delete marker; null, as in S3, unless versioning is enabled. */
-    public UUID newVersionId() {
-        return versioning == Versioning.ENABLED ? UUID.randomUUID() : null;
     }
 }

@@ -64,6 +64,7 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, 0 FROM directory.tag
                  UNION ALL SELECT space, 0 FROM directory.entry_tag
                  UNION ALL SELECT space, pg_column_size(properties) FROM directory.dead_properties
+                 UNION ALL SELECT space, octet_length(value) FROM directory.bucket_setting
                  UNION ALL SELECT space, octet_length(bucket) + octet_length(key) + pg_column_size(headers)
                                   + pg_column_size(metadata) + pg_column_size(tags) FROM directory.multipart_upload
                  UNION ALL SELECT space, 0 FROM directory.part

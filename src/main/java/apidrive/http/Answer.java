@@ -48,7 +48,7 @@ public final class Answer {
         return new Answer(status);
     }
 
-    /** An answer from a library that needs the servlet response. Its {@link #status} is always 200. */
+    /** An answer whose writer needs the servlet response. Its {@link #status} is always 200. */
     public static Answer writtenBy(Responder responder) {
         Answer answer = of(HttpServletResponse.SC_OK);
         answer.responder = responder;

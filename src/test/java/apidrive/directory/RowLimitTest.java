@@ -245,7 +245,8 @@ class RowLimitTest {
         itsTrash.delete("ada", trash.items("ada", ada, 0, PageLimit.STREAMED).items().get(0).number(), ada);
         node.delete(path("deleted"), ada, Precondition.NONE, false);
         node.delete(path("folder/"), ada, Precondition.NONE, true);
-        new KeyDeletions(node).delete(List.of(new KeyDeletions.Deletion(KEY, Optional.empty(), any -> { })), ada);
+        new KeyDeletions(node).delete(List.of(new KeyDeletions.Deletion(KEY, Optional.empty(), Optional.empty())),
+                ada);
         assertRefused(() -> node.createFolder(path("new/"), ada));
 
         count();
@@ -449,7 +450,7 @@ class RowLimitTest {
     }
 
     private void deleteKey(ObjectKey key, Optional<String> version) {
-        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(key, version, any -> { })), ada);
+        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(key, version, Optional.empty())), ada);
     }
 
     private FilePath put(String path) {

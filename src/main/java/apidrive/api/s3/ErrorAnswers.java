@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.UncheckedIOException;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-import apidrive.api.s3.request.SignatureMismatch;
+import apidrive.api.s3.format.S3Failure;
+import apidrive.api.s3.format.XmlElement;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
@@ -18,24 +17,20 @@ import apidrive.http.ProblemAnswers;
 import com.google.common.base.Throwables;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import org.gaul.s3proxy.blobstore.S3Exceptions;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /** Turns every failure into S3's error document. */
 final class ErrorAnswers {
     static final String REQUEST_ID = "x-amz-request-id";
-    static final String XML = "application/xml";
 
     private ErrorAnswers() {
     }
 
     static Answer of(Exception thrown, HttpServletRequest request) {
         for (Throwable cause : Throwables.getCausalChain(thrown)) {
-            if (cause instanceof SignatureMismatch mismatch) {
-                return answer(HttpServletResponse.SC_FORBIDDEN, "SignatureDoesNotMatch", mismatch.getMessage(),
-                        mismatch.elements());
-            } else if (cause instanceof AwsServiceException failure) {
-                return ofS3(failure);
+            if (cause instanceof S3Failure failure) {
+                Answer answer = answer(failure.status(), failure.code(), failure.getMessage(), failure.elements());
+                failure.headers().forEach(answer::with);
+                return answer;
             }
         }
         Answer general = ProblemAnswers.of(thrown instanceof UncheckedIOException ? thrown.getCause() : thrown,
@@ -49,7 +44,9 @@ final class ErrorAnswers {
         };
         Answer answer =
                 answer(status, code, thrown instanceof ProblemException known ? known.detail() : code, Map.of());
-        general.header("Retry-After").ifPresent(seconds -> answer.with("Retry-After", seconds));
+        for (String name : List.of("Retry-After", "Content-Range")) {
+            general.header(name).ifPresent(value -> answer.with(name, value));
+        }
         return answer;
     }
 
@@ -57,36 +54,16 @@ final class ErrorAnswers {
         return HexFormat.of().withUpperCase().toHexDigits(ThreadLocalRandom.current().nextLong());
     }
 
-    /** Returns an XML document whose root has only elements with text. */
-    static String document(String root, Map<String, String> elements) {
-        StringBuilder xml = new StringBuilder(Xml.DECLARATION + "<" + root + ">");
-        elements.forEach((name, text) ->
-                xml.append(Xml.element(name, text)));
-        return xml + "</" + root + ">";
-    }
-
-    private static Answer ofS3(AwsServiceException failure) {
-        int status = failure.statusCode();
-        String code = Objects.requireNonNullElse(S3Exceptions.errorCode(failure), code(status));
-        String message = Objects.requireNonNullElse(failure.awsErrorDetails().errorMessage(), code);
-        Answer answer = status == HttpServletResponse.SC_NOT_MODIFIED
-                ? Answer.of(status).with(REQUEST_ID, newRequestId()) : answer(status, code, message, Map.of());
-        Optional.ofNullable(S3Exceptions.httpResponse(failure))
-                .ifPresent(http -> http.forEachHeader((name, values) -> answer.with(name, values.get(0))));
-        return answer;
-    }
-
     private static Answer answer(int status, String code, String message, Map<String, String> more) {
         String id = newRequestId();
-        Map<String, String> elements = new LinkedHashMap<>();
-        elements.put("Code", code);
-        elements.put("Message", message);
-        elements.putAll(more);
-        elements.put("RequestId", id);
-        return Answer.of(status).with(REQUEST_ID, id).body(XML, document("Error", elements).getBytes(UTF_8));
+        XmlElement error = XmlElement.of("Error").add("Code", code).add("Message", message);
+        more.forEach(error::add);
+        return Answer.of(status).with(REQUEST_ID, id).body(XmlElement.MEDIA_TYPE,
+                (XmlElement.DECLARATION + error.add("RequestId", id).toXml()).getBytes(UTF_8));
     }
 
-    private static String code(Problem problem) {
+    /** Returns S3's code for a problem. */
+    static String code(Problem problem) {
         return switch (problem) {
             case BUCKET_NOT_FOUND -> "NoSuchBucket";
             case UPLOAD_NOT_FOUND -> "NoSuchUpload";

@@ -1,20 +1,15 @@
 package apidrive.api.s3;
 
-import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
-
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 
+import apidrive.api.s3.format.ChecksumAlgorithm;
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
 import apidrive.directory.s3.Multipart;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
-import org.gaul.s3proxy.checksum.FlexChecksum;
 
 /** A part as the client lists it to complete an upload, with its checksums by the names of their algorithms. */
 record ListedPart(int number, String md5, Map<String, String> checksum) {
@@ -23,24 +18,15 @@ record ListedPart(int number, String md5, Map<String, String> checksum) {
     /** Reads a {@code CompleteMultipartUpload} document. If a number is repeated, the last one counts. */
     static List<ListedPart> parse(byte[] document) {
         TreeMap<Integer, ListedPart> parts = new TreeMap<>();
-        try {
-            XMLStreamReader xml = Xml.reader(document);
-            xml.nextTag();
-            while (xml.nextTag() == START_ELEMENT) {
-                ListedPart part = of(Xml.children(xml));
-                if (parts.higherKey(part.number()) != null) {
-                    throw new S3ProxyException(S3ErrorCode.INVALID_PART_ORDER);
-                }
-                parts.put(part.number(), part);
-                if (parts.size() > MultipartUploads.MAX_PARTS) {
-                    throw new S3ProxyException(S3ErrorCode.INVALID_PART);
-                }
+        for (XmlElement element : XmlElement.parse(document, "CompleteMultipartUpload").children("Part")) {
+            ListedPart part = of(element);
+            if (parts.higherKey(part.number()) != null) {
+                throw S3Error.INVALID_PART_ORDER.because("The parts must be listed in the order of their numbers.");
             }
-        } catch (XMLStreamException | NumberFormatException e) {
-            throw new S3ProxyException(S3ErrorCode.MALFORMED_X_M_L, e);
+            parts.put(part.number(), part);
         }
         if (parts.isEmpty()) {
-            throw new S3ProxyException(S3ErrorCode.MALFORMED_X_M_L, "The list has no parts.");
+            throw S3Error.MALFORMED_XML.because("The list has no parts.");
         }
         return List.copyOf(parts.values());
     }
@@ -56,11 +42,17 @@ record ListedPart(int number, String md5, Map<String, String> checksum) {
                 .allMatch(sum -> checksum.getOrDefault(sum.getKey(), sum.getValue()).equals(sum.getValue()));
     }
 
-    private static ListedPart of(Map<String, String> elements) {
-        Map<String, String> checksum = Stream.of(FlexChecksum.values())
-                .filter(algorithm -> !elements.getOrDefault(algorithm.element(), "").isEmpty())
-                .collect(Collectors.toMap(FlexChecksum::name, algorithm -> elements.get(algorithm.element())));
-        return new ListedPart(Integer.parseInt(elements.getOrDefault("PartNumber", "").strip()),
-                elements.getOrDefault("ETag", "").replace("\"", "").strip(), checksum);
+    private static ListedPart of(XmlElement element) {
+        String number = element.requireChild("PartNumber").text().strip();
+        if (!number.matches("\\d{1,9}")) {
+            throw S3Error.MALFORMED_XML.because("PartNumber must be a number.");
+        }
+        Map<String, String> checksum = new HashMap<>();
+        for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
+            element.text(algorithm.element()).filter(value -> !value.isEmpty())
+                    .ifPresent(value -> checksum.put(algorithm.name(), value));
+        }
+        return new ListedPart(Integer.parseInt(number), element.text("ETag").orElse("").replace("\"", "").strip(),
+                checksum);
     }
 }

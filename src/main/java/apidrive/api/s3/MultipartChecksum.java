@@ -1,39 +1,39 @@
 package apidrive.api.s3;
 
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.api.s3.format.ChecksumAlgorithm;
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.s3.Multipart;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
-import org.gaul.s3proxy.checksum.FlexChecksum;
-import software.amazon.awssdk.checksums.SdkChecksum;
 
 /** Computes the checksum of a multipart object from the stored parts, and compares it with the client's. */
 final class MultipartChecksum {
-    private final FlexChecksum algorithm;
+    private final ChecksumAlgorithm algorithm;
     private final boolean isFull;
     private final Optional<String> expected;
-    private final SdkChecksum checksum;
+    private final MessageDigest checksum;
 
-    private MultipartChecksum(FlexChecksum algorithm, boolean isFull, S3Request request) {
+    private MultipartChecksum(ChecksumAlgorithm algorithm, boolean isFull, S3Request request) {
         this.algorithm = algorithm;
-        this.isFull = isFull || algorithm == FlexChecksum.CRC64NVME;  // S3 has no composite CRC-64
+        this.isFull = isFull || algorithm == ChecksumAlgorithm.CRC64NVME;  // S3 has no composite CRC-64
         this.expected = request.header(algorithm.header());
-        this.checksum = algorithm.newChecksum();
+        this.checksum = algorithm.begin();
     }
 
     /** Returns the checksum that the client chose at the start, or else the one that it sends for the completion. */
     static Optional<MultipartChecksum> of(Multipart.Settings settings, S3Request request) {
-        Optional<FlexChecksum> chosen = settings.checksumAlgorithm().map(FlexChecksum::valueOf);
-        List<FlexChecksum> all = Stream.of(FlexChecksum.values())
+        Optional<ChecksumAlgorithm> chosen = settings.checksumAlgorithm().map(ChecksumAlgorithm::valueOf);
+        List<ChecksumAlgorithm> all = Stream.of(ChecksumAlgorithm.values())
                 .filter(one -> chosen.equals(Optional.of(one)) || request.header(one.header()).isPresent()).toList();
         if (all.size() > 1) {
-            throw new S3ProxyException(S3ErrorCode.INVALID_REQUEST, "An upload has only one checksum algorithm.");
+            throw S3Error.INVALID_REQUEST.because("An upload has only one checksum algorithm.");
         }
         return all.stream().findFirst().map(algorithm -> {
             boolean isFull = chosen.isPresent() ? settings.isFullChecksum()
@@ -42,8 +42,20 @@ final class MultipartChecksum {
         });
     }
 
-    static String text(SdkChecksum checksum) {
-        return Base64.getEncoder().encodeToString(checksum.getChecksumBytes());
+    /** Adds checksums, which are given by the names of their algorithms. */
+    static XmlElement add(XmlElement element, Map<String, String> checksum) {
+        checksum.forEach((name, value) -> element.add(ChecksumAlgorithm.valueOf(name).element(), value));
+        return element;
+    }
+
+    /** Adds the checksum of a whole object, and its type. */
+    static XmlElement addWithType(XmlElement element, Map<String, String> checksum) {
+        return add(element, checksum)
+                .add("ChecksumType", checksum.values().stream().findAny().map(ChecksumAlgorithm::type));
+    }
+
+    static String text(MessageDigest checksum) {
+        return Base64.getEncoder().encodeToString(checksum.digest());
     }
 
     /** Adds the next bytes of the object. */
@@ -57,12 +69,12 @@ final class MultipartChecksum {
     Map<String, String> finish(List<Multipart.Part> parts) {
         if (!isFull) {
             parts.forEach(part ->
-                    checksum.update(algorithm.decodeValue(part.checksum().getOrDefault(algorithm.name(), ""))));
+                    checksum.update(algorithm.decode(part.checksum().getOrDefault(algorithm.name(), ""))));
         }
         String digest = text(checksum);
         String value = isFull ? digest : digest + "-" + parts.size();
         if (expected.filter(sent -> !sent.equals(value) && !sent.equals(digest)).isPresent()) {
-            throw new S3ProxyException(S3ErrorCode.BAD_DIGEST, "The object's " + algorithm + " is " + value + ".");
+            throw S3Error.BAD_DIGEST.because("The object's " + algorithm + " is " + value + ".");
         }
         return Map.of(algorithm.name(), value);
     }

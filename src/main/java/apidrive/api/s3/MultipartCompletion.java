@@ -1,6 +1,7 @@
 package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.BUSY;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,32 +10,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
 import apidrive.common.problem.ProblemException;
+import apidrive.directory.Bucket;
 import apidrive.directory.Precondition;
+import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.drive.upload.PartJoiner;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
+import apidrive.http.Answer;
 
 /** Completes a multipart upload. A repeated request gets the first result, and writes nothing. */
 record MultipartCompletion(S3Storage storage, S3Call call) {
-    /** S3's limit for each part but the last. */
-    static final long MIN_PART_BYTES = 5 << 20;
-
+    private static final long MIN_PART_BYTES = 5 << 20;  // S3's limit for each part but the last
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** {@code onProgress} runs for each block that is read. */
-    Multipart.Result complete(List<ListedPart> listed, Runnable onProgress) throws IOException {
+    Answer complete() throws IOException {
         MultipartUploads uploads = new MultipartUploads(storage, call);
-        Multiparts.WithParts stored = uploads.withParts();
+        Multipart.Result result = complete(uploads, ListedPart.parse(call.document()));
+        XmlElement root = uploads.root("CompleteMultipartUploadResult").add("Location", call.url())
+                .add("ETag", '"' + result.entityTag() + '"');
+        return ObjectHeaders.withNewVersion(call.answer(MultipartChecksum.addWithType(root, result.checksum())),
+                result.versionId());
+    }
+
+    private Multipart.Result complete(MultipartUploads uploads, List<ListedPart> listed) throws IOException {
+        Multiparts.WithParts stored = uploads.withParts(0, MultipartUploads.MAX_PARTS);
         Multipart.Result result;
         try {
             result = stored.upload().result().isPresent() ? stored.upload().result().get()
-                    : write(choose(stored, listed), onProgress);
+                    : write(choose(stored, listed));
         } catch (ProblemException e) {
             // A concurrent request may have completed the upload, and so made the condition false.
-            result = uploads.withParts().upload().result().orElseThrow(() -> e);
+            result = uploads.withParts(0, 0).upload().result().orElseThrow(() -> e);
         }
         if (!ListedPart.haveEntityTag(listed, result.entityTag())) {
             throw Multipart.notFound();
@@ -42,13 +51,13 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
         return result;
     }
 
-    private Multipart.Result write(Multiparts.WithParts chosen, Runnable onProgress) throws IOException {
+    private Multipart.Result write(Multiparts.WithParts chosen) throws IOException {
         Precondition condition = S3Conditions.ofWrite(call.request());
         storage.keys().requirePut(chosen.upload().key(), call.caller(), condition);
         Optional<MultipartChecksum> checksum = MultipartChecksum.of(chosen.upload().settings(), call.request());
         PartJoiner.Joined joined = call.drive().parts().hash(chosen, block -> {
             checksum.ifPresent(sum -> sum.update(block));
-            onProgress.run();
+            call.slow().keepAlive(() -> earlyAnswer(chosen.upload()));
         });
         requireSize(joined.size());
         Map<String, String> sums = checksum.map(sum -> sum.finish(chosen.parts())).orElse(Map.of());
@@ -57,10 +66,17 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
                 .orElseThrow(() -> BUSY.because("a part was replaced during the completion; try again", RETRY));
     }
 
+    /** Returns the headers of an answer that begins before the version is written. */
+    private Answer earlyAnswer(Multipart upload) {
+        Bucket bucket = storage.buckets().get(call.space(), call.bucket(), call.caller());
+        return ObjectHeaders.withNewVersion(Answer.of(SC_OK),
+                bucket.versioning() == Bucket.Versioning.ENABLED ? upload.id().toString() : KeyVersion.NULL_ID);
+    }
+
     private void requireSize(long size) {
         if (call.request().header("x-amz-mp-object-size").filter(sent -> !sent.equals(Long.toString(size)))
                 .isPresent()) {
-            throw new S3ProxyException(S3ErrorCode.INVALID_REQUEST, "The parts have " + size + " bytes.");
+            throw S3Error.INVALID_REQUEST.because("The parts have " + size + " bytes.");
         }
     }
 
@@ -69,9 +85,10 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
                 stored.parts().stream().collect(Collectors.toMap(Multipart.Part::number, part -> part));
         List<Multipart.Part> chosen = listed.stream()
                 .map(part -> Optional.ofNullable(byNumber.get(part.number())).filter(part::matches)
-                        .orElseThrow(() -> new S3ProxyException(S3ErrorCode.INVALID_PART))).toList();
+                        .orElseThrow(() -> S3Error.INVALID_PART.because(
+                                "Part " + part.number() + " is missing, or has another ETag or checksum."))).toList();
         if (chosen.stream().limit(chosen.size() - 1).anyMatch(part -> part.size() < MIN_PART_BYTES)) {
-            throw new S3ProxyException(S3ErrorCode.ENTITY_TOO_SMALL);
+            throw S3Error.ENTITY_TOO_SMALL.because("Each part except the last has at least 5 MiB.");
         }
         return new Multiparts.WithParts(stored.upload(), chosen);
     }

@@ -1,80 +1,119 @@
 package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.MALFORMED;
+import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.LongSupplier;
-import java.util.zip.CheckedInputStream;
+import java.util.function.Supplier;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
+import apidrive.api.s3.format.ChecksumAlgorithm;
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.tree.Label;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
-import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.Upload;
-import jakarta.servlet.http.HttpServletResponse;
-import org.gaul.s3proxy.checksum.FlexChecksum;
-import software.amazon.awssdk.checksums.SdkChecksum;
-import software.amazon.awssdk.services.s3.model.ChecksumType;
-import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
-import software.amazon.awssdk.services.s3.model.UploadPartResponse;
+import apidrive.http.Answer;
+import com.google.common.base.Suppliers;
 
-/** Starts, lists and aborts multipart uploads, and stores their parts. */
+/** Starts and aborts multipart uploads, and stores and lists their parts. */
 record MultipartUploads(S3Storage storage, S3Call call) {
     static final int MAX_PARTS = 10_000;
 
-    /** Returns the id of a new upload. */
-    String start(CreateMultipartUploadRequest create) {
-        Multipart.Settings settings = new Multipart.Settings(ObjectHeaders.label(create.contentType(), call.request()),
-                ObjectHeaders.metadata(create.metadata()), Tagging.ofHeader(call.request()),
-                Optional.ofNullable(create.checksumAlgorithmAsString()),
-                create.checksumType() == ChecksumType.FULL_OBJECT);
-        return storage.multiparts().start(key(), call.caller(), settings).id().toString();
+    private static final int MAX_LISTED = 1_000;
+    private static final String ALGORITHM = "x-amz-checksum-algorithm";
+
+    Answer start() {
+        S3Request request = call.request();
+        Optional<ChecksumAlgorithm> algorithm = request.header(ALGORITHM).map(name -> ChecksumAlgorithm.named(name)
+                .orElseThrow(() -> Features.notImplemented("This checksum algorithm")));
+        boolean isFull = isFullChecksum(algorithm);
+        Multipart upload = storage.multiparts().start(call.key(), call.caller(),
+                new Multipart.Settings(ObjectHeaders.label(request), ObjectHeaders.metadata(request),
+                        Tagging.ofHeader(request), algorithm.map(ChecksumAlgorithm::name), isFull));
+        Answer answer = call.answer(root("InitiateMultipartUploadResult").add("UploadId", upload.id()));
+        algorithm.ifPresent(chosen -> answer.with(ALGORITHM, chosen)
+                .with(ObjectHeaders.CHECKSUM_TYPE, isFull ? "FULL_OBJECT" : "COMPOSITE"));
+        return ObjectHeaders.withEncryption(answer);
     }
 
-    void abort() {
+    Answer abort() {
         storage.multiparts().abort(call.space(), unfinished().id(), call.caller());
+        return Answer.of(SC_NO_CONTENT);
     }
 
-    UploadPartResponse uploadPart(InputStream bytes, HttpServletResponse response) {
-        Multipart.Part part = store(bytes, call.request().body().length().orElse(-1));
-        part.checksum().forEach((name, value) -> response.setHeader(FlexChecksum.valueOf(name).header(), value));
-        return UploadPartResponse.builder().eTag(part.md5()).build();
+    Answer uploadPart() throws IOException {
+        VerifiedBody body = call.request().body();
+        Multipart.Part part = store(body, body.length().orElse(-1), body::checksum);
+        return ObjectHeaders.withEncryption(
+                ObjectHeaders.withChecksum(Answer.of(SC_OK).with("ETag", '"' + part.md5() + '"'), part.checksum()));
     }
 
-    /** Stores the part that the request names, with the checksum that its upload needs. {@code length} may be -1. */
-    Multipart.Part store(InputStream bytes, long length) {
+    Answer listParts() {
+        int after = call.request().number("part-number-marker").orElse(0);
+        int limit = Math.min(MAX_LISTED, call.request().number("max-parts").orElse(MAX_LISTED));
+        Multiparts.WithParts stored = withParts(after, limit + 1);
+        Multipart upload = stored.upload().requireUnfinished();
+        List<Multipart.Part> page = stored.parts().stream().limit(limit).toList();
+        return call.answer(root("ListPartsResult").add("UploadId", upload.id()).add(call.owner("Initiator"))
+                .add(call.owner("Owner")).add("StorageClass", Features.STANDARD).add("PartNumberMarker", after)
+                .add("NextPartNumberMarker", page.isEmpty() ? after : page.get(page.size() - 1).number())
+                .add("MaxParts", limit).add("IsTruncated", stored.parts().size() > limit)
+                .add("ChecksumAlgorithm", upload.settings().checksumAlgorithm())
+                .addAll(page.stream().map(part -> describe(XmlElement.of("Part").add("PartNumber", part.number()),
+                        part).add("Size", part.size()))));
+    }
+
+    /**
+     * Stores the part that the request names, with the checksum that its upload needs.
+     *
+     * @param length       -1 if it is unknown
+     * @param sentChecksum returns the client's checksum after the bytes are read; it is kept if the upload needs none
+     */
+    Multipart.Part store(InputStream bytes, long length, Supplier<Map<String, String>> sentChecksum)
+            throws IOException {
         int number = partNumber(call.request());
         Multipart upload = unfinished();
         Optional<String> algorithm = upload.settings().checksumAlgorithm();
-        Optional<SdkChecksum> checksum = algorithm.map(name -> FlexChecksum.valueOf(name).newChecksum());
-        InputStream summed = checksum.isEmpty() ? bytes : new CheckedInputStream(bytes, checksum.get());
-        LongSupplier room = () -> storage.multiparts().room(upload, call.caller(), number);
-        try {
-            return call.drive().write(new Destination<>(call.space(), room, draft -> {
-                Map<String, String> sums = checksum.map(sum -> Map.of(algorithm.get(), MultipartChecksum.text(sum)))
-                        .orElseGet(this::sentChecksum);
-                return storage.multiparts().putPart(upload, call.caller(), number, draft, sums);
-            }), new Upload(summed, length, Label.NONE, Map.of()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Returns the upload that the request names, which may be complete. */
-    Multiparts.WithParts withParts() {
-        return withParts(0, MAX_PARTS);
+        Optional<MessageDigest> checksum = algorithm.map(name -> ChecksumAlgorithm.valueOf(name).begin());
+        InputStream summed = checksum.isEmpty() ? bytes : new DigestInputStream(bytes, checksum.get());
+        Supplier<Map<String, String>> sums = checksum.isEmpty() ? sentChecksum
+                : Suppliers.memoize(() -> Map.of(algorithm.get(), MultipartChecksum.text(checksum.get())));
+        return call.drive().write(new Destination<>(call.space(),
+                () -> storage.multiparts().room(upload, call.caller(), number),
+                draft -> storage.multiparts().putPart(upload, call.caller(), number, draft, sums.get())),
+                new Upload(summed, length, Label.NONE, Map.of()));
     }
 
     /** Returns the upload that the request names, with at most {@code limit} parts above a number. */
     Multiparts.WithParts withParts(int after, int limit) {
-        return storage.multiparts().getWithParts(key(), id(), call.caller(), after, limit);
+        return storage.multiparts().getWithParts(call.key(), id(), call.caller(), after, limit);
+    }
+
+    /** Returns a root element with the bucket and the key. */
+    XmlElement root(String name) {
+        return XmlElement.root(name).add("Bucket", call.bucket()).add("Key", call.request().key());
+    }
+
+    /** Adds the time, the ETag and the checksum of a part. */
+    static XmlElement describe(XmlElement element, Multipart.Part part) {
+        return MultipartChecksum.add(element.add("LastModified", part.storedAt()).add("ETag", '"' + part.md5() + '"'),
+                part.checksum());
     }
 
     /** Returns the parameter {@code partNumber}. Throws MALFORMED. */
@@ -83,17 +122,22 @@ record MultipartUploads(S3Storage storage, S3Call call) {
                 .orElseThrow(() -> MALFORMED.because("partNumber must be between 1 and " + MAX_PARTS));
     }
 
-    private Map<String, String> sentChecksum() {
-        return call.request().body().checksum().filter(sum -> call.request().isUpload())
-                .map(sum -> Map.of(sum.algorithm().name(), sum.value())).orElse(Map.of());
+    /** As at Amazon, only a CRC can cover the whole object, and a CRC-64 always does. */
+    private boolean isFullChecksum(Optional<ChecksumAlgorithm> algorithm) {
+        List<String> possible = algorithm.map(chosen -> switch (chosen) {
+            case CRC32, CRC32C -> List.of("COMPOSITE", "FULL_OBJECT");
+            case CRC64NVME -> List.of("FULL_OBJECT");
+            case SHA1, SHA256 -> List.of("COMPOSITE");
+        }).orElse(List.of(""));
+        String type = call.request().header(ObjectHeaders.CHECKSUM_TYPE).orElse(possible.get(0));
+        if (!possible.contains(type.toUpperCase(Locale.ROOT))) {
+            throw S3Error.INVALID_REQUEST.because("The type of the checksum does not fit " + ALGORITHM + ".");
+        }
+        return type.equalsIgnoreCase("FULL_OBJECT");
     }
 
     private Multipart unfinished() {
-        return storage.multiparts().get(key(), id(), call.caller()).requireUnfinished();
-    }
-
-    private ObjectKey key() {
-        return call.key(call.request().bucket(), call.request().key());
+        return storage.multiparts().get(call.key(), id(), call.caller()).requireUnfinished();
     }
 
     private UUID id() {

@@ -1,71 +1,81 @@
 package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
-import static apidrive.common.problem.Problem.MALFORMED;
+import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
 
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.S3Request;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.s3.KeyDeletions;
-import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
-import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
-import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
-import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
-import software.amazon.awssdk.services.s3.model.DeletedObject;
-import software.amazon.awssdk.services.s3.model.S3Error;
+import apidrive.directory.s3.KeyDeletions.Deletion;
+import apidrive.http.Answer;
+import com.google.common.collect.Lists;
 
 /** Answers DeleteObject and DeleteObjects. */
-record ObjectDeletions(KeyDeletions deletions, S3Call call) {
-
+record ObjectDeletions(S3Storage storage, S3Call call) {
+    private static final int MAX_KEYS = 1_000;
     private static final int BATCH = 50;  // keys in one transaction, during which the writers of the space wait
 
-    DeleteObjectResponse delete(DeleteObjectRequest request) {
-        KeyDeletions.Deletion deletion = new KeyDeletions.Deletion(call.key(request.bucket(), request.key()),
-                Optional.ofNullable(request.versionId()), S3Conditions.ofDelete(call.request()));
-        Optional<String> marker = deletions.delete(List.of(deletion), call.caller()).get(0);
-        return DeleteObjectResponse.builder().deleteMarker(marker.isPresent())
-                .versionId(marker.orElse(request.versionId())).build();
+    Answer deleteOne() {
+        S3Request request = call.request();
+        Deletion deletion = new Deletion(call.key(), request.parameter("versionId"),
+                S3Conditions.ofDelete(request.header("If-Match"), request.header("x-amz-if-match-size"),
+                        request.header("x-amz-if-match-last-modified-time")));
+        Optional<String> marker = storage.deletions().delete(List.of(deletion), call.caller()).get(0);
+        Answer answer = Answer.of(SC_NO_CONTENT);
+        marker.ifPresent(id -> answer.with(ObjectHeaders.DELETE_MARKER, true));
+        marker.or(deletion::versionId).filter(id -> id.matches("[\\w-]{1,64}"))
+                .ifPresent(id -> answer.with(ObjectHeaders.VERSION_ID, id));
+        return answer;
     }
 
-    DeleteObjectsResponse delete(DeleteObjectsRequest request) {
-        List<KeyDeletions.Deletion> all = request.delete().objects().stream()
-                .map(object -> new KeyDeletions.Deletion(call.key(request.bucket(), object.key()),
-                        Optional.ofNullable(object.versionId()), version -> { })).toList();
-        List<DeletedObject> deleted = new ArrayList<>();
-        List<S3Error> errors = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += BATCH) {
-            delete(all.subList(from, Math.min(all.size(), from + BATCH)), deleted, errors);
+    Answer deleteSeveral() {
+        XmlElement root = call.xml("Delete").requireOnly("Object", "Quiet");
+        List<Deletion> all = root.children("Object").stream().map(this::deletion).toList();
+        if (all.isEmpty() || all.size() > MAX_KEYS) {
+            throw S3Error.MALFORMED_XML.because("A request deletes 1 to " + MAX_KEYS + " objects.");
         }
-        return DeleteObjectsResponse.builder().deleted(deleted).errors(errors).build();
+        boolean isQuiet = root.text("Quiet").orElse("").strip().equalsIgnoreCase("true");
+        XmlElement results = XmlElement.root("DeleteResult");
+        for (List<Deletion> batch : Lists.partition(all, BATCH)) {
+            results.addAll(delete(batch).stream().filter(result -> !isQuiet || result.name().equals("Error")));
+        }
+        return call.answer(results);
+    }
+
+    private Deletion deletion(XmlElement object) {
+        object.requireOnly("Key", "VersionId", "ETag", "Size", "LastModifiedTime");
+        return new Deletion(call.key(call.bucket(), object.requireChild("Key").text()),
+                object.text("VersionId").filter(id -> !id.isEmpty()),
+                S3Conditions.ofDelete(object.text("ETag").filter(tag -> !tag.isEmpty()), object.text("Size"),
+                        object.text("LastModifiedTime")));
     }
 
     /** If the directory refuses the batch, deletes its keys one by one, so that each gets its own result. */
-    private void delete(List<KeyDeletions.Deletion> batch, List<DeletedObject> deleted, List<S3Error> errors) {
+    private List<XmlElement> delete(List<Deletion> batch) {
         try {
-            Iterator<Optional<String>> markers = deletions.delete(batch, call.caller()).iterator();
-            batch.forEach(one -> deleted.add(result(one, markers.next())));
+            Iterator<Optional<String>> markers = storage.deletions().delete(batch, call.caller()).iterator();
+            return batch.stream().map(one -> deleted(one, markers.next())).toList();
         } catch (ProblemException e) {
             if (!e.problem().isRefusal() || e.problem() == BUCKET_NOT_FOUND) {
                 throw e;
             }
-            if (batch.size() > 1) {
-                batch.forEach(one -> delete(List.of(one), deleted, errors));
-            } else {
-                errors.add(error(batch.get(0), e));
-            }
+            return batch.size() > 1 ? batch.stream().flatMap(one -> delete(List.of(one)).stream()).toList()
+                    : List.of(result("Error", batch.get(0)).add("Code", ErrorAnswers.code(e.problem()))
+                            .add("Message", e.detail()));
         }
     }
 
-    private static DeletedObject result(KeyDeletions.Deletion deletion, Optional<String> marker) {
-        return DeletedObject.builder().key(deletion.key().key()).versionId(deletion.versionId().orElse(null))
-                .deleteMarker(marker.isPresent()).deleteMarkerVersionId(marker.orElse(null)).build();
+    private static XmlElement deleted(Deletion deletion, Optional<String> marker) {
+        return result("Deleted", deletion).add("DeleteMarker", marker.map(id -> true))
+                .add("DeleteMarkerVersionId", marker);
     }
 
-    private static S3Error error(KeyDeletions.Deletion deletion, ProblemException e) {
-        return S3Error.builder().key(deletion.key().key()).versionId(deletion.versionId().orElse(null))
-                .code(e.problem() == MALFORMED ? "InvalidArgument" : "AccessDenied").message(e.detail()).build();
+    private static XmlElement result(String name, Deletion deletion) {
+        return XmlElement.of(name).add("Key", deletion.key().key()).add("VersionId", deletion.versionId());
     }
 }

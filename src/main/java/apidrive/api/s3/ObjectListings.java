@@ -2,89 +2,116 @@ package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNullElse;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.Features;
 import apidrive.common.sql.Page;
 import apidrive.directory.Entry;
-import apidrive.directory.s3.KeyListing;
+import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyListing.Line;
 import apidrive.directory.s3.KeyQuery;
 import apidrive.directory.s3.KeyVersion;
-import software.amazon.awssdk.services.s3.model.CommonPrefix;
-import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
-import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
-import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
-import software.amazon.awssdk.services.s3.model.ListObjectsRequest;
-import software.amazon.awssdk.services.s3.model.ListObjectsResponse;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
-import software.amazon.awssdk.services.s3.model.ObjectStorageClass;
-import software.amazon.awssdk.services.s3.model.ObjectVersion;
-import software.amazon.awssdk.services.s3.model.S3Object;
+import apidrive.http.Answer;
 
 /** Answers ListObjects, ListObjectsV2 and ListObjectVersions. A page continues after its last key or common prefix. */
-record ObjectListings(KeyListing listing, S3Call call) {
+record ObjectListings(S3Storage storage, S3Call call) {
+    private static final int MAX_KEYS = 1_000;
 
-    ListObjectsResponse list(ListObjectsRequest request) {
-        Page<Line<Entry>> page = listing.objects(call.space(), request.bucket(), call.caller(),
-                query(request.prefix(), request.delimiter(), request.marker(), request.maxKeys()));
-        return ListObjectsResponse.builder().contents(objects(page)).commonPrefixes(prefixes(page))
-                .nextMarker(page.continuesAfter().map(Line::name).map(XmlKeys::marker).orElse(null)).build();
+    Answer listObjects() {
+        return parameter("list-type").equals("2") ? listVersion2() : listVersion1();
     }
 
-    ListObjectsV2Response list(ListObjectsV2Request request) {
-        String after = request.continuationToken() == null ? request.startAfter() : name(request.continuationToken());
-        Page<Line<Entry>> page = listing.objects(call.space(), request.bucket(), call.caller(),
-                query(request.prefix(), request.delimiter(), after, request.maxKeys()));
-        return ListObjectsV2Response.builder().contents(objects(page)).commonPrefixes(prefixes(page))
-                .nextContinuationToken(page.continuesAfter().map(line -> token(line.name())).orElse(null)).build();
-    }
-
-    ListObjectVersionsResponse list(ListObjectVersionsRequest request) {
-        Page<Line<KeyVersion>> page = listing.versions(call.space(), request.bucket(), call.caller(),
-                query(request.prefix(), request.delimiter(), request.keyMarker(), request.maxKeys()),
-                Optional.ofNullable(request.versionIdMarker()).filter(id -> !id.isEmpty()));
-        List<ObjectVersion> versions = new ArrayList<>();
-        List<DeleteMarkerEntry> markers = new ArrayList<>();
-        page.items().forEach(line -> line.value().ifPresent(version -> {
-            if (version.isDeleteMarker()) {
-                markers.add(DeleteMarkerEntry.builder().key(line.name()).versionId(version.id())
-                        .isLatest(version.isLatest()).lastModified(version.storedAt()).build());
-            } else {
-                versions.add(ObjectVersion.builder().key(line.name()).versionId(version.id())
-                        .isLatest(version.isLatest()).lastModified(version.storedAt()).size(version.size())
-                        .eTag(ObjectHeaders.entityTag(version.file())).build());
-            }
-        }));
+    Answer listVersions() {
+        Optional<String> afterId = nonEmpty("version-id-marker");
+        if (afterId.isPresent() && parameter("key-marker").isEmpty()) {
+            throw MALFORMED.because("version-id-marker needs key-marker");
+        }
+        KeyQuery query = query(parameter("key-marker"));
+        Page<Line<KeyVersion>> page =
+                storage.listing().versions(call.space(), call.bucket(), call.caller(), query, afterId);
         Optional<Line<KeyVersion>> last = page.continuesAfter();
-        return ListObjectVersionsResponse.builder().versions(versions).deleteMarkers(markers)
-                .commonPrefixes(prefixes(page))
-                .nextKeyMarker(last.map(Line::name).map(XmlKeys::marker).orElse(null))
-                .nextVersionIdMarker(last.flatMap(Line::value).map(KeyVersion::id).orElse(null)).build();
+        return call.answer(root("ListVersionsResult", query, page).add("KeyMarker", encode(parameter("key-marker")))
+                .add("VersionIdMarker", afterId.orElse("")).add("NextKeyMarker", nextMarker(page))
+                .add("NextVersionIdMarker", last.flatMap(Line::value).map(KeyVersion::id))
+                .addAll(page.items().stream().flatMap(line -> line.value().map(one -> version(line.name(), one))
+                        .stream())).addAll(prefixes(page)));
     }
 
-    private static KeyQuery query(String prefix, String delimiter, String after, int limit) {
-        return new KeyQuery(requireNonNullElse(prefix, ""), requireNonNullElse(delimiter, ""),
-                XmlKeys.key(requireNonNullElse(after, "")), limit);
+    private Answer listVersion1() {
+        KeyQuery query = query(parameter("marker"));
+        Page<Line<Entry>> page = storage.listing().objects(call.space(), call.bucket(), call.caller(), query);
+        return call.answer(root("ListBucketResult", query, page).add("Marker", encode(parameter("marker")))
+                .add("NextMarker", nextMarker(page)).addAll(objects(page, true)).addAll(prefixes(page)));
     }
 
-    private static List<S3Object> objects(Page<Line<Entry>> page) {
-        return page.items().stream().flatMap(line -> line.value().stream())
-                .map(entry -> S3Object.builder().key(entry.name()).lastModified(entry.storedAt())
-                        .size(entry.version().map(file -> file.object().size()).orElse(0L))
-                        .eTag(ObjectHeaders.entityTag(entry.version())).storageClass(ObjectStorageClass.STANDARD)
-                        .build()).toList();
+    private Answer listVersion2() {
+        KeyQuery query = query(nonEmpty("continuation-token").map(ObjectListings::name)
+                .orElse(parameter("start-after")));
+        Page<Line<Entry>> page = storage.listing().objects(call.space(), call.bucket(), call.caller(), query);
+        return call.answer(root("ListBucketResult", query, page).add("KeyCount", page.items().size())
+                .add("ContinuationToken", call.request().parameter("continuation-token"))
+                .add("StartAfter", call.request().parameter("start-after").map(this::encode))
+                .add("NextContinuationToken", page.continuesAfter().map(line -> token(line.name())))
+                .addAll(objects(page, parameter("fetch-owner").equalsIgnoreCase("true"))).addAll(prefixes(page)));
     }
 
-    private static <T> List<CommonPrefix> prefixes(Page<Line<T>> page) {
+    private KeyQuery query(String after) {
+        return new KeyQuery(parameter("prefix"), parameter("delimiter"), XmlKeys.key(after),
+                Math.min(MAX_KEYS, call.request().number("max-keys").orElse(MAX_KEYS)));
+    }
+
+    /** Returns the elements that all three listings have. */
+    private XmlElement root(String name, KeyQuery query, Page<?> page) {
+        return XmlElement.root(name).add("Name", call.bucket()).add("Prefix", encode(query.prefix()))
+                .add("Delimiter", nonEmpty("delimiter").map(this::encode)).add("MaxKeys", query.limit())
+                .add("EncodingType", XmlKeys.encodingType(call.request()))
+                .add("IsTruncated", page.continuesAfter().isPresent());
+    }
+
+    private Stream<XmlElement> objects(Page<Line<Entry>> page, boolean hasOwner) {
+        return page.items().stream().flatMap(line -> line.value().stream()).map(entry -> {
+            XmlElement object = withFile(XmlElement.of("Contents").add("Key", encode(entry.name()))
+                    .add("LastModified", entry.storedAt()), entry.version());
+            return hasOwner ? object.add(call.owner("Owner")) : object;
+        });
+    }
+
+    private XmlElement version(String key, KeyVersion version) {
+        XmlElement element = XmlElement.of(version.isDeleteMarker() ? "DeleteMarker" : "Version")
+                .add("Key", encode(key)).add("VersionId", version.id()).add("IsLatest", version.isLatest())
+                .add("LastModified", version.storedAt()).add(call.owner("Owner"));
+        return version.isDeleteMarker() ? element : withFile(element, version.file());
+    }
+
+    private static XmlElement withFile(XmlElement element, Optional<FileVersion> file) {
+        return element.add("ETag", ObjectHeaders.entityTag(file))
+                .add("Size", file.map(one -> one.object().size()).orElse(0L)).add("StorageClass", Features.STANDARD);
+    }
+
+    private <T> Stream<XmlElement> prefixes(Page<Line<T>> page) {
         return page.items().stream().filter(line -> line.value().isEmpty())
-                .map(line -> CommonPrefix.builder().prefix(line.name()).build()).toList();
+                .map(line -> XmlElement.of("CommonPrefixes").add("Prefix", encode(line.name())));
+    }
+
+    private <T> Optional<String> nextMarker(Page<Line<T>> page) {
+        return page.continuesAfter().map(line -> encode(XmlKeys.marker(line.name())));
+    }
+
+    private String encode(String key) {
+        return XmlKeys.encode(key, call.request());
+    }
+
+    private String parameter(String name) {
+        return call.request().parameter(name).orElse("");
+    }
+
+    private Optional<String> nonEmpty(String name) {
+        return call.request().parameter(name).filter(value -> !value.isEmpty());
     }
 
     /** Encodes a key, which may contain characters that XML does not allow. */

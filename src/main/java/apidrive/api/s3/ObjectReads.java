@@ -1,101 +1,122 @@
 package apidrive.api.s3;
 
-import java.io.InputStream;
-import java.time.Duration;
-import java.util.ArrayList;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.RANGE_NOT_SATISFIABLE;
+import static jakarta.servlet.http.HttpServletResponse.SC_NOT_MODIFIED;
+import static jakarta.servlet.http.HttpServletResponse.SC_PARTIAL_CONTENT;
+
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
+import apidrive.api.s3.format.ChecksumAlgorithm;
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.S3Failure;
+import apidrive.api.s3.request.RequestHead;
+import apidrive.api.s3.request.S3Request;
+import apidrive.common.tree.Label;
 import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyVersion;
-import apidrive.directory.s3.ObjectKey;
+import apidrive.directory.s3.Multipart;
+import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.download.ByteRanges;
 import apidrive.object.read.RangeReader;
-import jakarta.servlet.http.HttpServletResponse;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
-import org.gaul.s3proxy.blobstore.S3Exceptions;
-import org.gaul.s3proxy.blobstore.SdkResponses;
-import software.amazon.awssdk.core.ResponseInputStream;
-import software.amazon.awssdk.services.s3.model.GetObjectRequest;
-import software.amazon.awssdk.services.s3.model.GetObjectResponse;
-import software.amazon.awssdk.services.s3.model.HeadObjectRequest;
-import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
-/** Answers one HeadObject or GetObject. Closing it ends the download. */
-final class ObjectReads implements AutoCloseable {
-
-    private final S3Storage storage;
-    private final S3Call call;
-    private final HttpServletResponse http;
-    private final List<Runnable> onClose = new ArrayList<>();
-
-    ObjectReads(S3Storage storage, S3Call call, HttpServletResponse http) {
-        this.storage = storage;
-        this.call = call;
-        this.http = http;
-    }
+/** Answers GetObject and HeadObject. */
+record ObjectReads(S3Storage storage, S3Call call) {
+    /** The headers that a parameter such as {@code response-content-type} replaces. */
+    private static final List<String> REPLACEABLE =
+            Stream.concat(Stream.of("Content-Type", Label.CONTENT_ENCODING), ObjectHeaders.STORED.stream()).toList();
 
     /** Returns the version that was found; throws the error of S3 if it is missing or a delete marker. */
-    static KeyVersion require(ObjectKey key, String versionId, Optional<KeyVersion> found) {
-        KeyVersion version = found.orElseThrow(() -> versionId == null
-                ? S3Exceptions.noSuchKey(key.bucket(), key.key(), null)
-                : S3Exceptions.noSuchVersion(key.bucket(), key.key(), versionId, null));
+    static KeyVersion require(Optional<String> versionId, Optional<KeyVersion> found) {
+        KeyVersion version = found.orElseThrow(() -> versionId.isEmpty()
+                ? S3Error.NO_SUCH_KEY.because("The specified key does not exist.")
+                : S3Error.NO_SUCH_VERSION.because("The specified version does not exist."));
         if (version.isDeleteMarker()) {
-            throw versionId == null ? S3Exceptions.noSuchKeyDeleteMarker(key.bucket(), key.key(), version.id(), null)
-                    : new S3ProxyException(S3ErrorCode.METHOD_NOT_ALLOWED, "The version is a delete marker.");
+            S3Failure failure = versionId.isEmpty() ? S3Error.NO_SUCH_KEY.because("The specified key does not exist.")
+                    : S3Error.METHOD_NOT_ALLOWED.because("The version is a delete marker.");
+            throw failure.withHeader(ObjectHeaders.DELETE_MARKER, "true")
+                    .withHeader(ObjectHeaders.VERSION_ID, version.id());
         }
         return version;
     }
 
-    /** Returns a version of an object; the latest if {@code versionId} is null. */
-    KeyVersion find(String bucket, String name, String versionId) {
-        ObjectKey key = call.key(bucket, name);
-        return require(key, versionId, storage.keys().find(key, Optional.ofNullable(versionId), call.caller()));
+    /** Returns the version that the request names, or else the latest one. */
+    KeyVersion find() {
+        Optional<String> versionId = call.request().parameter("versionId");
+        return require(versionId, storage.keys().find(call.key(), versionId, call.caller()));
     }
 
-    HeadObjectResponse head(HeadObjectRequest head) {
-        return SdkResponses.toHead(headers(find(head.bucket(), head.key(), head.versionId())).build());
-    }
-
-    ResponseInputStream<GetObjectResponse> get(GetObjectRequest get) {
-        KeyVersion version = find(get.bucket(), get.key(), get.versionId());
-        if (new S3Conditions(get.ifMatch(), get.ifNoneMatch(), get.ifModifiedSince(), get.ifUnmodifiedSince())
-                .isNotModified(version)) {
-            throw S3Exceptions.fromStatusCode(304, ObjectHeaders.entityTag(version.file()), Map.of(), null);
+    Answer read() {
+        S3Request request = call.request();
+        KeyVersion version = find();
+        Answer answer = ObjectHeaders.ofDownload(version);
+        if (S3Conditions.of(request, "").isNotModified(version)) {
+            return answer.status(SC_NOT_MODIFIED).without("Content-Type").without(Label.CONTENT_ENCODING);
         }
-        GetObjectResponse.Builder response = headers(version);
-        ByteRanges.Span span = new ByteRanges.Span(0, version.size() - 1);
-        if (get.range() != null) {
-            span = ByteRanges.parse(get.range(), version.size()).stream().findFirst()
-                    .orElseThrow(() -> new S3ProxyException(S3ErrorCode.INVALID_RANGE));
-            response.contentLength(span.length()).contentRange(span.of(version.size()));
+        for (String header : REPLACEABLE) {
+            String name = "response-" + header.toLowerCase(Locale.ROOT);
+            request.parameter(name).ifPresent(value -> answer.with(header, RequestHead.headerValue(name, value)));
         }
-        return new ResponseInputStream<>(response.build(), span.length() == 0 ? InputStream.nullInputStream()
-                : open(call.key(get.bucket(), get.key()), version.file().orElseThrow(), span),
-                Duration.ZERO);  // with a timeout, the SDK starts a thread that outlives the web application
+        Optional<ByteRanges.Span> range =
+                request.parameter("partNumber").isPresent() ? part(version, answer) : range(version, answer);
+        range.ifPresent(span -> answer.status(SC_PARTIAL_CONTENT).with("Content-Range", span.of(version.size())));
+        ByteRanges.Span span = range.orElse(new ByteRanges.Span(0, version.size() - 1));
+        answer.with("Content-Length", span.length());
+        return request.method().equals("HEAD") || span.length() == 0 ? answer
+                : answer.body(open(version.file().orElseThrow(), span)::writeTo);
     }
 
-    @Override
-    public void close() {
-        onClose.forEach(Runnable::run);
+    /** Returns the range that the client wants; empty for the whole object, which alone gets its checksum. */
+    private Optional<ByteRanges.Span> range(KeyVersion version, Answer answer) {
+        Optional<ByteRanges.Span> range = call.request().header("Range")
+                .filter(any -> S3Conditions.rangeApplies(call.request(), version))
+                .flatMap(field -> ByteRanges.parseOne(field, version.size()));
+        if (range.filter(span -> span.length() < version.size()).isEmpty()) {
+            addChecksum(answer, version, version.attributes().checksum());
+        }
+        return range;
     }
 
-    /** Returns the headers that S3Proxy knows, and sets the others. */
-    private GetObjectResponse.Builder headers(KeyVersion version) {
-        http.setHeader("Accept-Ranges", "bytes");
-        if (!version.attributes().tags().isEmpty()) {
-            http.setHeader("x-amz-tagging-count", Integer.toString(version.attributes().tags().size()));
+    /** Returns the range of a part; empty for the whole object. Parts are counted from 1, without gaps. */
+    private Optional<ByteRanges.Span> part(KeyVersion version, Answer answer) {
+        if (call.request().header("Range").isPresent()) {
+            throw MALFORMED.because("a request has either partNumber or Range");
         }
-        return ObjectHeaders.response(version);
+        int number = MultipartUploads.partNumber(call.request());
+        List<Multipart.Part> parts = storage.multiparts().partsOf(version);
+        if (number > Math.max(1, parts.size())) {
+            throw S3Error.INVALID_PART.because("The object has no part " + number + ".");
+        }
+        if (parts.isEmpty()) {
+            return range(version, answer);
+        }
+        Multipart.Part part = parts.get(number - 1);
+        addChecksum(answer.with("x-amz-mp-parts-count", parts.size()), version, part.checksum());
+        if (part.size() == 0 && version.size() > 0) {
+            throw RANGE_NOT_SATISFIABLE.because("the part is empty");
+        }
+        long first = parts.stream().limit(number - 1).mapToLong(Multipart.Part::size).sum();
+        return Optional.of(new ByteRanges.Span(first, first + part.size() - 1)).filter(span -> span.length() > 0);
+    }
+
+    private void addChecksum(Answer answer, KeyVersion version, Map<String, String> checksum) {
+        if (call.request().header("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {
+            ObjectHeaders.withChecksum(answer, checksum);
+            version.attributes().checksum().values()
+                    .forEach(value -> answer.with(ObjectHeaders.CHECKSUM_TYPE, ChecksumAlgorithm.type(value)));
+        }
     }
 
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
-    private InputStream open(ObjectKey key, FileVersion file, ByteRanges.Span span) {
+    private RangeReader open(FileVersion file, ByteRanges.Span span) {
         storage.responder().countDownload();
-        RangeReader bytes = call.drive().open(key.path(), file).openRange(span.first(), span.last() + 1);
-        onClose.add(bytes::close);
-        return bytes.await().stream();
+        RangeReader bytes = call.drive().open(call.key().path(), file).openRange(span.first(), span.last() + 1);
+        RequestScope.onEnd(bytes::close);
+        return bytes.await();
     }
 }

@@ -1,12 +1,18 @@
 package apidrive.api.s3;
 
+import static apidrive.common.problem.Problem.MALFORMED;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.Precondition;
 import apidrive.directory.s3.KeyAttributes;
@@ -15,75 +21,78 @@ import apidrive.directory.s3.Keys;
 import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.Upload;
-import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
-import software.amazon.awssdk.services.s3.model.CopyObjectResponse;
-import software.amazon.awssdk.services.s3.model.MetadataDirective;
-import software.amazon.awssdk.services.s3.model.PutObjectRequest;
-import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+import apidrive.http.Answer;
 
 /** Answers PutObject and CopyObject. */
 record ObjectWrites(S3Storage storage, S3Call call) {
-
-    PutObjectResponse put(PutObjectRequest put, InputStream bytes) {
+    Answer put() throws IOException {
         S3Request request = call.request();
         Map<String, String> tags = Tagging.ofHeader(request);
-        Upload upload = new Upload(bytes, request.body().length().orElse(-1),
-                ObjectHeaders.label(put.contentType(), request), ObjectHeaders.metadata(put.metadata()));
-        KeyVersion written = store(call.key(put.bucket(), put.key()), upload, () -> new KeyAttributes(tags,
-                request.body().checksum().map(sum -> Map.of(sum.algorithm().name(), sum.value())).orElse(Map.of())));
-        return PutObjectResponse.builder().eTag(ObjectHeaders.entityTag(written.file()))
-                .versionId(ObjectHeaders.newVersionId(written)).build();
+        Upload upload = new Upload(request.body(), request.body().length().orElse(-1), ObjectHeaders.label(request),
+                ObjectHeaders.metadata(request));
+        KeyVersion written = store(upload, () -> new KeyAttributes(tags, request.body().checksum()));
+        Answer answer = Answer.of(SC_OK).with("ETag", ObjectHeaders.entityTag(written.file()));
+        return ObjectHeaders.withChecksum(ObjectHeaders.withNewVersion(answer, written.id()),
+                written.attributes().checksum());
     }
 
-    CopyObjectResponse copy(CopyObjectRequest request) {
-        Keys.Copy copy = parse(request);
-        ObjectKey to = call.key(request.destinationBucket(), request.destinationKey());
-        Keys.Copied copied = copyFolder(copy, to)
-                .orElseGet(() -> storage.keys().copy(copy, to, call.caller(), S3Conditions.ofWrite(call.request())));
-        return CopyObjectResponse.builder().copySourceVersionId(ObjectHeaders.versionId(copied.source()))
-                .versionId(ObjectHeaders.newVersionId(copied.copy()))
-                .copyObjectResult(result -> result.eTag(ObjectHeaders.entityTag(copied.copy().file()))
-                        .lastModified(copied.copy().storedAt())).build();
+    Answer copy() throws IOException {
+        Keys.Copy copy = parseCopy();
+        Optional<Keys.Copied> ofFolder = copyFolder(copy);
+        Keys.Copied copied = ofFolder.orElseGet(() ->
+                storage.keys().copy(copy, call.key(), call.caller(), S3Conditions.ofWrite(call.request())));
+        Answer answer = call.answer(MultipartChecksum.addWithType(XmlElement.root("CopyObjectResult")
+                .add("LastModified", copied.copy().storedAt())
+                .add("ETag", ObjectHeaders.entityTag(copied.copy().file())), copied.copy().attributes().checksum()));
+        return CopySource.withVersion(ObjectHeaders.withNewVersion(answer, copied.copy().id()), copied.source());
     }
 
-    private Keys.Copy parse(CopyObjectRequest copy) {
+    private Keys.Copy parseCopy() {
         S3Request request = call.request();
-        ObjectKey source = call.key(copy.sourceBucket(), copy.sourceKey());
-        S3Conditions conditions = new S3Conditions(copy.copySourceIfMatch(), copy.copySourceIfNoneMatch(),
-                copy.copySourceIfModifiedSince(), copy.copySourceIfUnmodifiedSince());
-        boolean replaces = copy.metadataDirective() == MetadataDirective.REPLACE;
-        boolean replacesTags = request.header("x-amz-tagging-directive").orElse("").equalsIgnoreCase("REPLACE");
-        return new Keys.Copy(source, Optional.ofNullable(copy.sourceVersionId()),
-                found -> conditions.requireSource(ObjectReads.require(source, copy.sourceVersionId(), found)),
-                replaces ? Optional.of(ObjectHeaders.label(copy.contentType(), request)) : Optional.empty(),
-                replaces ? Optional.of(ObjectHeaders.metadata(copy.metadata())) : Optional.empty(),
+        CopySource source = CopySource.of(call);
+        boolean replaces = isReplaced("x-amz-metadata-directive");
+        boolean replacesTags = isReplaced("x-amz-tagging-directive");
+        if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags
+                && request.header(Features.ENCRYPTION).isEmpty()) {
+            throw S3Error.INVALID_REQUEST.because("A copy of an object onto itself must change its metadata.");
+        }
+        return new Keys.Copy(source.key(), source.versionId(), source::require,
+                replaces ? Optional.of(ObjectHeaders.label(request)) : Optional.empty(),
+                replaces ? Optional.of(ObjectHeaders.metadata(request)) : Optional.empty(),
                 replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty());
     }
 
+    private boolean isReplaced(String header) {
+        String directive = call.request().header(header).orElse("COPY").toUpperCase(Locale.ROOT);
+        if (!directive.matches("COPY|REPLACE")) {
+            throw MALFORMED.because(header + " must be COPY or REPLACE");
+        }
+        return directive.equals("REPLACE");
+    }
+
     /** Writes an empty object if the source is a folder, which has no content to share. */
-    private Optional<Keys.Copied> copyFolder(Keys.Copy copy, ObjectKey to) {
+    private Optional<Keys.Copied> copyFolder(Keys.Copy copy) throws IOException {
         if (!copy.source().key().endsWith("/")) {
             return Optional.empty();
         }
         Optional<KeyVersion> source = storage.keys().find(copy.source(), copy.versionId(), call.caller());
         copy.check().accept(source);
-        return source.filter(version -> version.file().isEmpty()).map(folder -> {
-            Upload empty = new Upload(InputStream.nullInputStream(), 0,
-                    copy.label().orElse(ObjectHeaders.label(folder)), copy.metadata().orElse(Map.of()));
-            return new Keys.Copied(folder,
-                    store(to, empty, () -> new KeyAttributes(copy.tags().orElse(Map.of()), Map.of())));
-        });
+        KeyVersion folder = source.orElseThrow();
+        if (folder.file().isPresent()) {
+            return Optional.empty();
+        }
+        Upload empty = new Upload(InputStream.nullInputStream(), 0, copy.label().orElse(ObjectHeaders.label(folder)),
+                copy.metadata().orElse(Map.of()));
+        return Optional.of(new Keys.Copied(folder,
+                store(empty, () -> new KeyAttributes(copy.tags().orElse(Map.of()), Map.of()))));
     }
 
     /** Gets the attributes after the bytes, because the checksum may be in a trailer. */
-    private KeyVersion store(ObjectKey key, Upload upload, Supplier<KeyAttributes> attributes) {
+    private KeyVersion store(Upload upload, Supplier<KeyAttributes> attributes) throws IOException {
+        ObjectKey key = call.key();
         Precondition condition = S3Conditions.ofWrite(call.request());
-        try {
-            return call.drive().write(new Destination<>(key.space(),
-                    () -> storage.keys().requirePut(key, call.caller(), condition),
-                    draft -> storage.keys().put(key, call.caller(), draft, attributes.get(), condition)), upload);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return call.drive().write(new Destination<>(key.space(),
+                () -> storage.keys().requirePut(key, call.caller(), condition),
+                draft -> storage.keys().put(key, call.caller(), draft, attributes.get(), condition)), upload);
     }
 }

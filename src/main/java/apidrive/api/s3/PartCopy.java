@@ -1,70 +1,46 @@
 package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.RANGE_NOT_SATISFIABLE;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
-import java.util.Optional;
+import java.io.IOException;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-import apidrive.api.s3.request.RequestHead;
-import apidrive.common.wire.HeaderText;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.Operation;
 import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Multipart;
-import apidrive.directory.s3.ObjectKey;
-import apidrive.http.FileUrl;
+import apidrive.http.Answer;
 import apidrive.http.download.ByteRanges;
 import apidrive.object.BlockStream;
 import apidrive.object.read.RangeReader;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
 
 /** Stores an object, or a range of it, as a part. The part has its own chunks, and does not depend on its source. */
 record PartCopy(S3Storage storage, S3Call call) {
-    static final String SOURCE_HEADER = "x-amz-copy-source";
-
-    private static final Pattern SOURCE = Pattern.compile("(?s)/?([^/]+)/(.+)");
     private static final Pattern RANGE = Pattern.compile("bytes=(\\d{1,18})-(\\d{1,18})");
 
-    /** Returns the version that the request names, if it meets the conditions. */
-    KeyVersion source() {
-        ObjectKey key = key();
-        Optional<String> id = Stream.of(pathAndVersion()).skip(1).findFirst();
-        KeyVersion source = ObjectReads.require(key, id.orElse(null), storage.keys().find(key, id, call.caller()));
-        new S3Conditions(header("-if-match").orElse(null), header("-if-none-match").orElse(null),
-                header("-if-modified-since").flatMap(RequestHead::date).orElse(null),
-                header("-if-unmodified-since").flatMap(RequestHead::date).orElse(null)).requireSource(source);
-        return source;
-    }
-
-    /** {@code onProgress} runs for each block that is read. */
-    Multipart.Part copy(KeyVersion source, Runnable onProgress) {
-        ByteRanges.Span span = header("-range").map(range -> span(range, source.size()))
-                .orElse(new ByteRanges.Span(0, source.size() - 1));
+    Answer copy() throws IOException {
+        CopySource from = CopySource.of(call);
+        KeyVersion source = from.require(storage.keys().find(from.key(), from.versionId(), call.caller()));
+        ByteRanges.Span span = call.request().header(Operation.COPY_SOURCE + "-range")
+                .map(range -> span(range, source.size())).orElse(new ByteRanges.Span(0, source.size() - 1));
         FileVersion file = source.file().orElseThrow(() -> MALFORMED.because("the source is a folder"));
-        try (RangeReader bytes = call.drive().open(key().path(), file).openRange(span.first(), span.last() + 1)) {
-            return new MultipartUploads(storage, call).store(new BlockStream(() -> {
-                onProgress.run();
+        try (RangeReader bytes = call.drive().open(from.key().path(), file).openRange(span.first(), span.last() + 1)) {
+            Multipart.Part part = new MultipartUploads(storage, call).store(new BlockStream(() -> {
+                call.slow().keepAlive(() -> withHeaders(Answer.of(SC_OK), source));
                 return bytes.next();
-            }), span.length());
+            }), span.length(), Map::of);
+            return withHeaders(call.answer(MultipartUploads.describe(XmlElement.root("CopyPartResult"), part)),
+                    source);
         }
     }
 
-    private ObjectKey key() {
-        Matcher path = SOURCE.matcher(FileUrl.decoded(pathAndVersion()[0].replace('+', ' ')));
-        if (!path.matches()) {
-            throw MALFORMED.because(SOURCE_HEADER + " must have the form bucket/key");
-        }
-        return call.key(path.group(1), path.group(2));
-    }
-
-    private String[] pathAndVersion() {
-        return HeaderText.decode(header("").orElseThrow()).split("\\?versionId=", 2);
-    }
-
-    private Optional<String> header(String suffix) {
-        return call.request().header(SOURCE_HEADER + suffix);
+    private static Answer withHeaders(Answer answer, KeyVersion source) {
+        return ObjectHeaders.withEncryption(CopySource.withVersion(answer, source));
     }
 
     private static ByteRanges.Span span(String text, long size) {
@@ -74,7 +50,7 @@ record PartCopy(S3Storage storage, S3Call call) {
         }
         ByteRanges.Span span = new ByteRanges.Span(Long.parseLong(range.group(1)), Long.parseLong(range.group(2)));
         if (span.length() <= 0 || span.last() >= size) {
-            throw new S3ProxyException(S3ErrorCode.INVALID_RANGE);
+            throw RANGE_NOT_SATISFIABLE.because("the source has only " + size + " bytes");
         }
         return span;
     }

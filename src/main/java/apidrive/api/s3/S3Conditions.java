@@ -14,8 +14,15 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.directory.s3.KeyVersion;
 
-/** The conditions of a read or of a copy's source (RFC 9110 §13.2.2); each may be null. */
-record S3Conditions(String ifMatch, String ifNoneMatch, Instant ifModifiedSince, Instant ifUnmodifiedSince) {
+/** The conditions of a read or of a copy's source (RFC 9110 §13.2.2). */
+record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Optional<Instant> ifModifiedSince,
+        Optional<Instant> ifUnmodifiedSince) {
+    /** Reads the headers whose names begin with {@code prefix}. An invalid date is ignored (RFC 9110 §13.1.3). */
+    static S3Conditions of(S3Request request, String prefix) {
+        return new S3Conditions(request.header(prefix + "if-match"), request.header(prefix + "if-none-match"),
+                request.header(prefix + "if-modified-since").flatMap(RequestHead::date),
+                request.header(prefix + "if-unmodified-since").flatMap(RequestHead::date));
+    }
 
     /** Returns the conditions of a request that writes an object, which the directory checks in its transaction. */
     static Precondition ofWrite(S3Request request) {
@@ -31,28 +38,43 @@ record S3Conditions(String ifMatch, String ifNoneMatch, Instant ifModifiedSince,
         };
     }
 
-    /** Returns the conditions of a request that deletes an object. */
-    static Consumer<KeyVersion> ofDelete(S3Request request) {
-        return version -> {
-            request.header("If-Match").ifPresent(tags -> require(matches(tags, version.file())));
-            request.header("x-amz-if-match-size")
-                    .ifPresent(size -> require(size.equals(Long.toString(version.size()))));
-            request.header("x-amz-if-match-last-modified-time").map(RequestHead::date)
-                    .ifPresent(time -> require(time.equals(Optional.of(ObjectHeaders.lastModified(version)))));
-        };
+    /**
+     * Returns the condition of a deletion; empty if it has none. A delete marker has no tag, size or time to match.
+     *
+     * @param modified an HTTP date
+     */
+    static Optional<Consumer<KeyVersion>> ofDelete(Optional<String> tags, Optional<String> size,
+            Optional<String> modified) {
+        if (tags.isEmpty() && size.isEmpty() && modified.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(version -> {
+            boolean isObject = !version.isDeleteMarker();
+            tags.ifPresent(sent -> require(sent.equals("*") || isObject && matches(sent, version.file())));
+            size.ifPresent(sent -> require(isObject && sent.equals(Long.toString(version.size()))));
+            modified.map(RequestHead::date).ifPresent(sent ->
+                    require(isObject && sent.equals(Optional.of(ObjectHeaders.lastModified(version)))));
+        });
+    }
+
+    /** Whether a request's Range applies: {@code If-Range} is missing, or names this version (RFC 9110 §13.1.5). */
+    static boolean rangeApplies(S3Request request, KeyVersion version) {
+        return request.header("If-Range").map(sent -> RequestHead.date(sent)
+                .map(ObjectHeaders.lastModified(version)::equals)
+                .orElseGet(() -> !sent.equals("*") && matches(sent, version.file()))).orElse(true);
     }
 
     /** Whether the client already has this version. Throws PRECONDITION_FAILED if it expects another one. */
     boolean isNotModified(KeyVersion version) {
         Instant modified = ObjectHeaders.lastModified(version);
-        require(ifMatch != null ? matches(ifMatch, version.file())
-                : ifUnmodifiedSince == null || !modified.isAfter(ifUnmodifiedSince));
-        return ifNoneMatch != null ? matches(ifNoneMatch, version.file())
-                : ifModifiedSince != null && !modified.isAfter(ifModifiedSince);
+        require(ifMatch.map(tags -> matches(tags, version.file()))
+                .orElse(ifUnmodifiedSince.filter(modified::isAfter).isEmpty()));
+        return ifNoneMatch.map(tags -> matches(tags, version.file()))
+                .orElse(ifModifiedSince.filter(time -> !modified.isAfter(time)).isPresent());
     }
 
-    /** Throws PRECONDITION_FAILED unless the source of a copy meets all conditions. */
-    void requireSource(KeyVersion version) {
+    /** Throws PRECONDITION_FAILED unless a version meets all conditions. */
+    void require(KeyVersion version) {
         require(!isNotModified(version));
     }
 

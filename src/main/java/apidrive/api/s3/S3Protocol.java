@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 import apidrive.api.s3.request.Features;
+import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Address;
 import apidrive.api.s3.request.S3Request;
@@ -16,27 +16,26 @@ import apidrive.common.config.ProtocolName;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.right.Caller;
-import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.LargeBodies;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Protocol;
-import com.google.common.base.Suppliers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** The S3 protocol: authenticates each request, and passes it to S3Proxy's handler. Thread-safe. */
+/** The S3 protocol: authenticates each request, and runs its operation. Thread-safe. */
 public final class S3Protocol implements Protocol {
+    private static final int MAX_DOCUMENT_BYTES = 3 << 20;  // enough for 10,000 parts with SHA-256 checksums
+
     private final Drives drives;
     private final S3Storage storage;
     private final AccessKeys keys;
     private final Signatures signatures;
     private final Authenticator authenticator;
     private final Optional<String> domain;
+    private final InstantSource clock;
     private final LargeBodies bodies = new LargeBodies();
-    /** Created on first use, because it loads hundreds of classes. */
-    private final Supplier<Handler> handler = Suppliers.memoize(() -> new Handler(bodies));
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
     public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Authenticator authenticator,
@@ -47,6 +46,7 @@ public final class S3Protocol implements Protocol {
         this.signatures = new Signatures(keys, clock);
         this.authenticator = authenticator;
         this.domain = domain;
+        this.clock = clock;
     }
 
     @Override
@@ -70,27 +70,25 @@ public final class S3Protocol implements Protocol {
         return ErrorAnswers.of(cause, request);
     }
 
-    private void respond(HttpServletRequest http, HttpServletResponse sent) throws IOException {
-        HandlerResponse response = new HandlerResponse(sent);
+    private void respond(HttpServletRequest http, HttpServletResponse response) throws IOException {
+        response.setHeader(ErrorAnswers.REQUEST_ID, ErrorAnswers.newRequestId());
+        SlowAnswer slow = new SlowAnswer(http, response);
+        Answer answer;
         try {
-            RequestHead head = RequestHead.of(http, S3Address.of(http, domain));
-            if (PostForm.isForm(head)) {
-                PostForm form = PostForm.read(head, http.getInputStream(), signatures);
-                execute(http, form.request(), response);
-                form.answer(response);
-            } else {
-                execute(http, authenticate(http, head), response);
-            }
-            response.finish(http);
+            answer = answer(http, slow);
         } catch (IOException | RuntimeException e) {
-            if (response.isCommitted()) {
-                AbortedResponseFilter.guard(http, "of S3", () -> {
-                    throw e;
-                });
-            } else {
-                ErrorAnswers.of(e, http).write(sent);
-            }
+            answer = ErrorAnswers.of(e, http);
         }
+        slow.finish(answer);
+    }
+
+    private Answer answer(HttpServletRequest http, SlowAnswer slow) throws IOException {
+        RequestHead head = RequestHead.of(http, S3Address.of(http, domain));
+        if (PostForm.isForm(head)) {
+            PostForm form = PostForm.read(head, http.getInputStream(), signatures, clock.instant());
+            return form.answer(execute(http, form.request(), slow));
+        }
+        return execute(http, authenticate(http, head), slow);
     }
 
     private S3Request authenticate(HttpServletRequest http, RequestHead head) throws IOException {
@@ -103,37 +101,21 @@ public final class S3Protocol implements Protocol {
                 head.parameters(), VerifiedBody.of(http.getInputStream(), ofBody, signer.chunks()));
     }
 
-    private void execute(HttpServletRequest http, S3Request request, HandlerResponse response) throws IOException {
+    private Answer execute(HttpServletRequest http, S3Request request, SlowAnswer slow) throws IOException {
         keys.recordUse(request.identity());
+        Operation operation = Operation.of(request);
         Features.check(request);
+        BucketName.requireUsable(operation, request.bucket());
         Caller caller = authenticator.caller(http, Optional.of(request.identity()), Optional.empty());
+        String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
+        LargeBodies.Use<Answer> run = document -> Operations.run(operation, storage,
+                new S3Call(request, document, drives.of(caller, http), request.identity().name(), url, slow));
         try {
-            dispatch(http, request, caller, response);
+            // Any other body is read first, because its digests are checked at its end.
+            boolean isStreamed = operation.isUpload() && request.body().length().orElse(-1) != 0;
+            return isStreamed ? run.of(new byte[0]) : bodies.read(request.body(), MAX_DOCUMENT_BYTES, run);
         } catch (ProblemException e) {
             throw caller.limit().explain(e);
-        }
-    }
-
-    private void dispatch(HttpServletRequest http, S3Request request, Caller caller, HandlerResponse response)
-            throws IOException {
-        S3Call call = new S3Call(request, drives.of(caller, http), request.identity().name());
-        if (request.parameter("tagging").isPresent()) {
-            new Tagging(storage, call).answer(response);
-            return;
-        }
-        if (BucketListings.claims(request)) {
-            new BucketListings(storage, call, response).answer();
-            return;
-        }
-        if (MultipartRoutes.claims(request)) {
-            String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
-            new MultipartRoutes(storage, call, url, response).answer(http, bodies);
-            return;
-        }
-        try (DriveBlobStore store = new DriveBlobStore(storage, call, response)) {
-            Optional<PartDownload> part = PartDownload.of(storage, call);
-            handler.get().handle(http, part.map(one -> one.asRange(response)).orElse(request), store, response);
-            part.ifPresent(one -> one.setLength(response));
         }
     }
 }

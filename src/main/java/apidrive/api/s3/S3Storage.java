@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyDeletions;
 import apidrive.directory.s3.KeyListing;
@@ -8,6 +9,6 @@ import apidrive.directory.s3.Multiparts;
 import apidrive.http.download.ObjectResponder;
 
 /** What S3 asks the directory itself. {@code responder} limits concurrent downloads. */
-public record S3Storage(Buckets buckets, Keys keys, KeyDeletions deletions, KeyListing listing, Multiparts multiparts,
-        ObjectResponder responder) {
+public record S3Storage(Buckets buckets, BucketSettings settings, Keys keys, KeyDeletions deletions,
+        KeyListing listing, Multiparts multiparts, ObjectResponder responder) {
 }

@@ -5,59 +5,67 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.function.Supplier;
 
+import apidrive.api.s3.format.XmlElement;
+import apidrive.http.AbortedResponseFilter;
+import apidrive.http.Answer;
+import apidrive.http.download.ContentHeaders;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * An XML answer that may take minutes. Like S3, it sends status 200 and whitespace, so that clients and proxies do
- * not time out. A failure after that is an {@code Error} document in the body, for which S3 clients check.
+ * Sends an answer that may take minutes. Like S3, it then sends status 200 and whitespace, so that clients and proxies
+ * do not time out. A failure after that is an {@code Error} document in the body, for which S3 clients check.
  */
 final class SlowAnswer {
     static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
-    /** Computes the root element, and calls {@code onProgress} often. */
-    @FunctionalInterface
-    interface Work {
-        String run(Runnable onProgress) throws IOException;
-    }
-
     private final HttpServletRequest http;
-    private final HandlerResponse response;
+    private final HttpServletResponse response;
     private long silentSince = System.nanoTime();
+    private boolean hasBegun;
 
-    SlowAnswer(HttpServletRequest http, HandlerResponse response) {
+    SlowAnswer(HttpServletRequest http, HttpServletResponse response) {
         this.http = http;
         this.response = response;
     }
 
-    void send(Work work) throws IOException {
-        response.setContentType(ErrorAnswers.XML);
-        response.setHeader("X-Accel-Buffering", "no");  // nginx would hold the whitespace back
-        String root;
+    /**
+     * Sends whitespace if the client has waited for long; to be called often. If the answer has to begin now, it gets
+     * the headers of {@code start}, and those of the final answer are lost.
+     */
+    void keepAlive(Supplier<Answer> start) {
+        if (System.nanoTime() - silentSince < MAX_SILENCE.toNanos()) {
+            return;
+        }
         try {
-            root = work.run(this::keepAlive);
-        } catch (RuntimeException e) {
-            if (!response.isCommitted()) {
-                throw e;
+            if (!hasBegun) {
+                send(start.get().with("Content-Type", XmlElement.MEDIA_TYPE)
+                        .with("X-Accel-Buffering", "no"));  // nginx would hold the whitespace back
             }
-            root = new String(ErrorAnswers.of(e, http).body(), UTF_8).substring(Xml.DECLARATION.length());
+            write(hasBegun ? " " : XmlElement.DECLARATION);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        if (response.isCommitted()) {
-            write(root);
-        } else {
-            response.getWriter().write(Xml.DECLARATION + root);
-        }
+        hasBegun = true;
+        silentSince = System.nanoTime();
     }
 
-    private void keepAlive() {
-        if (System.nanoTime() - silentSince >= MAX_SILENCE.toNanos()) {
-            try {
-                write(response.isCommitted() ? " " : Xml.DECLARATION);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+    /** Sends the final answer; only its document, if the answer has begun. */
+    void finish(Answer answer) {
+        AbortedResponseFilter.guard(http, "of S3", () -> {
+            if (hasBegun) {
+                write(new String(answer.body(), UTF_8).substring(XmlElement.DECLARATION.length()));
+            } else {
+                send(answer);
             }
-            silentSince = System.nanoTime();
-        }
+        });
+    }
+
+    private void send(Answer answer) throws IOException {
+        ContentHeaders.sandbox(answer.header("Content-Type").orElse("")).forEach(answer::with);
+        answer.write(response);
     }
 
     private void write(String text) throws IOException {

@@ -1,43 +1,32 @@
 package apidrive.api.s3;
 
-import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
+import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 
-import apidrive.api.s3.request.Features;
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.wire.HeaderText;
+import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.KeyVersion;
-import apidrive.directory.s3.ObjectKey;
-import apidrive.http.Bodies;
+import apidrive.http.Answer;
 import apidrive.http.FileUrl;
-import com.google.common.escape.Escaper;
-import com.google.common.xml.XmlEscapers;
-import jakarta.servlet.http.HttpServletResponse;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** Answers {@code ?tagging} of an object, which S3Proxy lacks. The limits are those of S3. */
+/** Answers {@code ?tagging} of buckets and objects. The limits are those of S3. */
 record Tagging(S3Storage storage, S3Call call) {
-
-    private static final int MAX_TAGS = 10;
-    private static final int MAX_XML_BYTES = 65_536;
+    private static final String ROOT = "Tagging";
+    private static final int MAX_OF_OBJECT = 10;
+    private static final int MAX_OF_BUCKET = 50;
     private static final String CHARACTER = "[^\\p{Cc}\\p{Cs}\\x{FFFE}\\x{FFFF}]";
     private static final Pattern NAME = Pattern.compile(CHARACTER + "{1,128}");
     private static final Pattern VALUE = Pattern.compile(CHARACTER + "{0,256}");
-    private static final String DOCUMENT = """
-            <?xml version="1.0" encoding="UTF-8"?>
-            <Tagging xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><TagSet>%s</TagSet></Tagging>""";
 
     /** Returns the tags in {@code x-amz-tagging}, which has the form of a URL's query. */
     static Map<String, String> ofHeader(S3Request request) {
@@ -45,77 +34,82 @@ record Tagging(S3Storage storage, S3Call call) {
         for (String pair : HeaderText.decode(request.header("x-amz-tagging").orElse("")).split("&")) {
             if (!pair.isEmpty()) {
                 String[] parts = pair.replace('+', ' ').split("=", 2);
-                add(tags, FileUrl.decoded(parts[0]), parts.length < 2 ? "" : FileUrl.decoded(parts[1]));
+                add(tags, FileUrl.decoded(parts[0]), parts.length < 2 ? "" : FileUrl.decoded(parts[1]), MAX_OF_OBJECT);
             }
         }
         return tags;
     }
 
-    /** Returns the tags in a {@code Tagging} document. A DTD is an error. */
+    /** Returns the tags of an object in a {@code Tagging} document. */
     static Map<String, String> ofXml(byte[] document) {
-        try {
-            XMLStreamReader xml = Xml.reader(document);
-            for (String name : List.of("Tagging", "TagSet")) {
-                if (xml.nextTag() != START_ELEMENT || !Xml.name(xml).equals(name)) {
-                    throw new XMLStreamException("the element " + name + " is missing");
-                }
-            }
-            Map<String, String> tags = new HashMap<>();
-            while (xml.nextTag() == START_ELEMENT) {
-                Map<String, String> tag = Xml.children(xml);
-                add(tags, tag.getOrDefault("Key", ""), tag.getOrDefault("Value", ""));
-            }
-            return tags;
-        } catch (XMLStreamException e) {
-            throw new S3ProxyException(S3ErrorCode.MALFORMED_X_M_L, e);
-        }
+        return read(XmlElement.parse(document, ROOT).requireChild("TagSet"), MAX_OF_OBJECT);
     }
 
-    void answer(HttpServletResponse response) throws IOException {
-        S3Request request = call.request();
-        if (request.key().isEmpty()) {
-            throw Features.notImplemented("Tagging of buckets");
-        }
-        ObjectKey key = call.key(request.bucket(), request.key());
-        Optional<String> id = request.parameter("versionId");
-        KeyVersion version = ObjectReads.require(key, id.orElse(null), storage.keys().find(key, id, call.caller()));
-        switch (request.method()) {
-            case "GET" -> {
-                response.setContentType(ErrorAnswers.XML);
-                response.getWriter().write(document(version.attributes().tags()));
-            }
-            case "PUT" -> storage.keys().setTags(key, version.id(), call.caller(),
-                    ofXml(Bodies.read(request.body(), -1, MAX_XML_BYTES)));
-            case "DELETE" -> {
-                storage.keys().setTags(key, version.id(), call.caller(), Map.of());
-                response.setStatus(HttpServletResponse.SC_NO_CONTENT);
-            }
-            default -> throw new S3ProxyException(S3ErrorCode.METHOD_NOT_ALLOWED);
-        }
-        Optional.ofNullable(ObjectHeaders.versionId(version))
-                .ifPresent(value -> response.setHeader("x-amz-version-id", value));
+    /** Returns the document to store for the tags of a bucket, the children of {@code set}; empty if none. */
+    static Optional<String> ofBucket(XmlElement set) {
+        return Optional.of(read(set, MAX_OF_BUCKET)).filter(tags -> !tags.isEmpty())
+                .map(tags -> document(tags).toXml());
     }
 
-    private static String document(Map<String, String> tags) {
-        Escaper escaper = XmlEscapers.xmlContentEscaper();
-        StringBuilder xml = new StringBuilder();
-        new TreeMap<>(tags).forEach((name, value) -> xml.append("<Tag><Key>%s</Key><Value>%s</Value></Tag>"
-                .formatted(escaper.escape(name), escaper.escape(value))));
-        return DOCUMENT.formatted(xml);
+    Answer getOfObject() {
+        KeyVersion version = new ObjectReads(storage, call).find();
+        return ObjectHeaders.withVersion(call.answer(document(version.attributes().tags())), version);
     }
 
-    private static void add(Map<String, String> tags, String name, String value) {
+    Answer putOfObject() {
+        return setOfObject(ofXml(call.document()));
+    }
+
+    Answer deleteOfObject() {
+        return setOfObject(Map.of()).status(SC_NO_CONTENT);
+    }
+
+    Answer getOfBucket() {
+        String stored = storage.settings().get(call.space(), call.bucket(), call.caller(), BucketSettings.Name.TAGS)
+                .orElseThrow(() -> S3Error.NO_SUCH_TAG_SET.because("The bucket has no tags."));
+        return call.answer(document(read(XmlElement.parse(stored.getBytes(UTF_8), ROOT).requireChild("TagSet"),
+                MAX_OF_BUCKET)));
+    }
+
+    Answer putOfBucket() {
+        return setOfBucket(ofBucket(call.xml(ROOT).requireChild("TagSet")));
+    }
+
+    Answer deleteOfBucket() {
+        return setOfBucket(Optional.empty());
+    }
+
+    private Answer setOfObject(Map<String, String> tags) {
+        KeyVersion version = new ObjectReads(storage, call).find();
+        storage.keys().setTags(call.key(), version.id(), call.caller(), tags);
+        return ObjectHeaders.withVersion(Answer.of(SC_OK), version);
+    }
+
+    private Answer setOfBucket(Optional<String> document) {
+        storage.settings().set(call.space(), call.bucket(), call.caller(), BucketSettings.Name.TAGS, document);
+        return Answer.of(SC_NO_CONTENT);
+    }
+
+    private static Map<String, String> read(XmlElement set, int limit) {
+        Map<String, String> tags = new HashMap<>();
+        for (XmlElement tag : set.requireOnly("Tag").children("Tag")) {
+            add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""), limit);
+        }
+        return tags;
+    }
+
+    private static XmlElement document(Map<String, String> tags) {
+        return XmlElement.root(ROOT).add(XmlElement.of("TagSet").addAll(new TreeMap<>(tags).entrySet().stream()
+                .map(tag -> XmlElement.of("Tag").add("Key", tag.getKey()).add("Value", tag.getValue()))));
+    }
+
+    private static void add(Map<String, String> tags, String name, String value, int limit) {
         if (!NAME.matcher(name).matches() || !VALUE.matcher(value).matches()) {
-            throw invalid("A tag has a key of 1 to 128 printable characters, and a value of at most 256.");
+            throw S3Error.INVALID_TAG
+                    .because("A tag has a key of 1 to 128 printable characters, and a value of at most 256.");
         }
-        if (tags.put(name, value) != null || tags.size() > MAX_TAGS) {
-            throw invalid("An object has at most " + MAX_TAGS + " tags, with different keys.");
+        if (tags.put(name, value) != null || tags.size() > limit) {
+            throw S3Error.INVALID_TAG.because("There can be at most " + limit + " tags, with different keys.");
         }
-    }
-
-    private static RuntimeException invalid(String message) {
-        return S3Exception.builder().statusCode(HttpServletResponse.SC_BAD_REQUEST)
-                .awsErrorDetails(AwsErrorDetails.builder().errorCode("InvalidTag").errorMessage(message).build())
-                .build();
     }
 }

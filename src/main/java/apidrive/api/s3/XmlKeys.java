@@ -1,9 +1,12 @@
 package apidrive.api.s3;
 
-import java.util.regex.Pattern;
+import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.util.Optional;
+
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.S3Request;
 import apidrive.http.FileUrl;
-import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * Keeps an answer valid if a key has a character that XML 1.0 cannot carry, and the client has not asked for
@@ -11,24 +14,36 @@ import jakarta.servlet.http.HttpServletRequest;
  * listing. Here the character becomes U+FFFD, so only that key is unusable.
  */
 final class XmlKeys {
-    private static final Pattern INVALID = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
     /** Begins an encoded marker. No key begins like this, because no folder has the name of a dot. */
     private static final String ENCODED = "./encoded/";
 
     private XmlKeys() {
     }
 
-    /** Returns a valid document; except for rclone, which answers a reference by asking for the exact keys. */
-    static String escape(String xml, HttpServletRequest request) {
-        boolean asksAgain = request.getMethod().equals("GET")
-                && String.valueOf(request.getHeader("User-Agent")).startsWith("rclone/");
-        return INVALID.matcher(xml.replace("\r", "&#13;"))  // a parser would read it as a line feed
-                .replaceAll(found -> asksAgain ? "&#" + (int) found.group().charAt(0) + ";" : "\uFFFD");
+    /** Returns valid XML; except for rclone, which answers a reference by asking for the exact keys. */
+    static String write(XmlElement root, S3Request request) {
+        boolean asksAgain =
+                request.method().equals("GET") && request.header("User-Agent").orElse("").startsWith("rclone/");
+        return asksAgain ? root.toXmlWithReferences() : root.toXml();
+    }
+
+    /** Returns the {@code EncodingType} that the client has asked for. Throws MALFORMED. */
+    static Optional<String> encodingType(S3Request request) {
+        Optional<String> type = request.parameter("encoding-type").filter(name -> !name.isEmpty());
+        if (!type.orElse("url").equals("url")) {
+            throw MALFORMED.because("encoding-type must be url");
+        }
+        return type;
+    }
+
+    /** Returns a key, a prefix or a delimiter in the encoding that the client has asked for. */
+    static String encode(String key, S3Request request) {
+        return encodingType(request).isPresent() ? FileUrl.encoded(key) : key;
     }
 
     /** Returns the marker of the page after this key. With U+FFFD in it, that page would skip keys. */
     static String marker(String key) {
-        return INVALID.matcher(key).find() ? ENCODED + FileUrl.encoded(key) : key;
+        return XmlElement.INVALID_CHARACTER.matcher(key).find() ? ENCODED + FileUrl.encoded(key) : key;
     }
 
     /** Returns the key that a {@link #marker} stands for. Throws MALFORMED. */

@@ -64,19 +64,21 @@ public final class Buckets {
         return database.inSnapshot(connection -> Bucket.requireVisible(connection, space, name, caller));
     }
 
-    /** Creates a bucket, unless it exists. */
-    public void create(String space, String name, Caller caller) {
-        if (Bucket.keyPrefix(space, name, caller).isEmpty()) {
-            FilePath path = Bucket.path(space, name);
-            directory.run(Action.CREATE, path, caller, change -> {
-                if (Directory.createFolder(change, path)) {
-                    PathLookup.Found created = change.folder(path);
-                    Sql.run(change.connection(), SET_FROM_S3, created.space(), created.last());
-                }
-            });
-        } else {
+    /** Creates a bucket, unless it exists; returns whether it is new. */
+    public boolean create(String space, String name, Caller caller) {
+        if (!Bucket.keyPrefix(space, name, caller).isEmpty()) {
             get(space, name, caller);  // many clients create the bucket before each upload
+            return false;
         }
+        FilePath path = Bucket.path(space, name);
+        return directory.change(Action.CREATE, path, caller, change -> {
+            boolean isNew = Directory.createFolder(change, path);
+            if (isNew) {
+                PathLookup.Found created = change.folder(path);
+                Sql.run(change.connection(), SET_FROM_S3, created.space(), created.last());
+            }
+            return isNew;
+        });
     }
 
     /** Enables or suspends versioning, after all running changes of the space have ended. Not for limited keys. */

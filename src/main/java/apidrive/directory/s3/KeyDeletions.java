@@ -54,9 +54,10 @@ public final class KeyDeletions {
     /**
      * A key or version to delete.
      *
-     * @param condition gets the version, if it exists and is no delete marker, and throws to prevent the deletion
+     * @param condition gets the version or delete marker, and throws to prevent the deletion. If there is neither, a
+     *                  deletion with a condition does nothing
      */
-    public record Deletion(ObjectKey key, Optional<String> versionId, Consumer<KeyVersion> condition) {
+    public record Deletion(ObjectKey key, Optional<String> versionId, Optional<Consumer<KeyVersion>> condition) {
     }
 
     private final Directory directory;
@@ -91,7 +92,12 @@ public final class KeyDeletions {
         LockRows.requireRemovable(change.connection(), found.space(), found.path(), change.caller());
         Optional<KeyHistory.Item> item = history.find(deletion.versionId());
         Optional<KeyVersion> version = item.map(KeyHistory.Item::version);
-        version.filter(one -> !one.isDeleteMarker()).ifPresent(deletion.condition());
+        if (deletion.condition().isPresent()) {
+            if (version.isEmpty()) {
+                return Optional.empty();
+            }
+            deletion.condition().get().accept(version.get());
+        }
         Optional<String> marker = version.filter(KeyVersion::isDeleteMarker).map(KeyVersion::id);
         if (deletion.versionId().isEmpty() && history.bucket().versioning() != Bucket.Versioning.NEVER) {
             marker = Optional.of(addMarker(change, key, history));
@@ -125,7 +131,7 @@ public final class KeyDeletions {
     /** Moves the key's file to the trash, and adds a delete marker; returns the marker's id. */
     private static String addMarker(Change change, ObjectKey key, KeyHistory before) throws SQLException {
         key.requireLength();
-        UUID id = before.bucket().newVersionId();
+        UUID id = before.bucket().versioning() == Bucket.Versioning.ENABLED ? UUID.randomUUID() : null;
         if (id == null) {
             before.deleteNullVersion(change, key.path());
         }

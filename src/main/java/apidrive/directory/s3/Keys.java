@@ -98,7 +98,7 @@ public final class Keys {
         return directory.change(Action.WRITE, key.path(), caller, change -> {
             Found folder = folder(change, key);
             change.addContent(folder.space(), draft);
-            return write(change, folder, key, draft, attributes, condition);
+            return write(change, folder, key, draft, attributes, condition, UUID.randomUUID());
         });
     }
 
@@ -117,7 +117,7 @@ public final class Keys {
                     copy.metadata().isPresent() ? FileStat.NONE : original.stat());
             KeyAttributes attributes =
                     new KeyAttributes(copy.tags().orElse(source.attributes().tags()), source.attributes().checksum());
-            return new Copied(source, write(change, to, draft, attributes, condition));
+            return new Copied(source, write(change, to, draft, attributes, condition, UUID.randomUUID()));
         });
     }
 
@@ -137,14 +137,14 @@ public final class Keys {
         });
     }
 
-    /** Writes a version whose content is already in the directory, as a part of a change. */
+    /** Writes a version whose content is already in the directory. It gets {@code newId} if it needs an id. */
     static KeyVersion write(Change change, ObjectKey key, VersionDraft draft, KeyAttributes attributes,
-            Precondition condition) throws SQLException {
-        return write(change, folder(change, key), key, draft, attributes, condition);
+            Precondition condition, UUID newId) throws SQLException {
+        return write(change, folder(change, key), key, draft, attributes, condition, newId);
     }
 
     private static KeyVersion write(Change change, Found folder, ObjectKey key, VersionDraft draft,
-            KeyAttributes attributes, Precondition condition) throws SQLException {
+            KeyAttributes attributes, Precondition condition, UUID newId) throws SQLException {
         Connection connection = change.connection();
         FilePath path = key.path();
         Bucket bucket = Bucket.of(connection, folder);
@@ -154,12 +154,12 @@ public final class Keys {
             change.require(Action.ANNOTATE);
         }
         long entry = written.file().entry().orElseThrow();
-        UUID id = bucket.newVersionId();
+        UUID id = bucket.versioning() == Bucket.Versioning.ENABLED ? newId : null;
         if (bucket.versioning() == Bucket.Versioning.SUSPENDED) {
             if (folder.inherited().has(Right.DELETE)) {
                 new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change, path);
             } else {
-                id = UUID.randomUUID();  // the old version stays, and keeps the id null
+                id = newId;  // the old version stays, and keeps the id null
             }
         }
         if (path.key().isEmpty()) {

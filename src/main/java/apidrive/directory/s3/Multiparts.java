@@ -98,14 +98,10 @@ public final class Multiparts {
                 requireSpace(connection, space, caller), caller, directory.now(), query));
     }
 
-    /** Returns the parts of an object in order; none if it does not exist or was not uploaded in parts. */
-    public List<Multipart.Part> partsOfObject(ObjectKey key, Optional<String> versionId, Caller caller) {
-        return database.inSnapshot(connection -> {
-            KeyHistory history = KeyHistory.of(connection, key, caller, Right.READ);
-            Optional<FileVersion> file = history.find(versionId).flatMap(KeyHistory.Item::stored);
-            return file.isEmpty() ? List.of()
-                    : PartRows.ofContent(connection, history.bucket().space(), file.get().content());
-        });
+    /** Returns the parts of a version that the caller has found, in order; none if it was not uploaded in parts. */
+    public List<Multipart.Part> partsOf(KeyVersion version) {
+        return version.file().map(file -> database.inSnapshot(connection ->
+                PartRows.ofContent(connection, version.bucket().space(), file.content()))).orElse(List.of());
     }
 
     /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */
@@ -131,7 +127,8 @@ public final class Multiparts {
     }
 
     /**
-     * Writes the object from the chosen parts, and deletes the other parts.
+     * Writes the object from the chosen parts, and deletes the other parts. If versioning is enabled, the version gets
+     * the id of the upload, so that a client can be told it in advance.
      *
      * @param list the stored list of the chosen parts; its pin is released if the upload has changed meanwhile
      * @return the result of the upload, possibly from another request; empty if a chosen part has been replaced
@@ -150,8 +147,8 @@ public final class Multiparts {
             change.rows().addRewrittenRows(stored.size());
             change.addContent(upload.space(), list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
-            KeyVersion written =
-                    Keys.write(change, key, list, new KeyAttributes(upload.settings().tags(), checksum), condition);
+            KeyVersion written = Keys.write(change, key, list, new KeyAttributes(upload.settings().tags(), checksum),
+                    condition, upload.id());
             Multipart.Result result =
                     new Multipart.Result(written.file().orElseThrow().entityTagOfS3(), written.id(), checksum);
             MultipartRows.setResult(connection, upload, result);

@@ -13,7 +13,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,6 +30,7 @@ import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.DeletedObject;
+import software.amazon.awssdk.services.s3.model.GetObjectAttributesResponse;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
@@ -174,22 +174,86 @@ class ObjectsTest {
         assertThat(tags("a", null)).isEmpty();
         assertThat(tags("a", first)).containsExactly("empty=", "k=a b");
         assertThat(error(() -> put("a", "", r -> r.tagging("k=1&k=2")))).isEqualTo("400 InvalidTag");
-        assertThat(error(() -> Tagging.ofXml("<!DOCTYPE a><Tagging><TagSet/></Tagging>".getBytes(UTF_8))))
-                .isEqualTo("400 MalformedXML");
     }
 
     @Test
-    void refuses_names_in_xml_that_would_stay_in_memory() {
-        String rest = "<Object><Key>a</Key></Object>".repeat(1_000) + "</Delete>";
-        String name = "a".repeat(900);
-        String names = IntStream.range(0, 10).mapToObj(n -> "<" + name + n + "/>").collect(Collectors.joining());
-        Xml.requireFewNames((Xml.DECLARATION + "<Delete xmlns='" + Xml.NAMESPACE + "'>" + rest).getBytes(UTF_8));
+    void a_range_has_no_checksum_of_the_whole_and_obeys_if_range() {
+        put("a", "one");
 
-        for (String start : List.of("<Delete>" + names, "<Delete " + name.repeat(10) + "=''>",
-                "<Delete xmlns='" + name.repeat(10) + "'>", "<?" + name + "?><Delete>", "<!DOCTYPE a><Delete>",
-                "<?xml version='1.0' encoding='IBM037'?><Delete>")) {
-            assertThat(error(() -> Xml.requireFewNames((start + rest).getBytes(UTF_8)))).isEqualTo("400 MalformedXML");
-        }
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("a").checksumMode("ENABLED").range("bytes=1-"))
+                .response().checksumCRC32()).isNull();
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("a").range("bytes=1-")).contentLength()).isEqualTo(2);
+        assertThat(Stream.of(MD5_OF_ONE, "\"other\"", "Mon, 01 Jan 2001 00:00:00 GMT").map(ifRange -> get("a",
+                r -> r.range("bytes=1-").overrideConfiguration(more -> more.putHeader("If-Range", ifRange)))))
+                .containsExactly("ne", "one", "one");
+    }
+
+    @Test
+    void bulk_deletion_checks_the_condition_of_each_key() {
+        versioning("Enabled");
+        List.of("a", "b", "c").forEach(key -> put(key, "one"));
+
+        DeleteObjectsResponse result = s3.deleteObjects(r -> r.bucket(bucket).delete(all -> all.objects(
+                ObjectIdentifier.builder().key("a").eTag(MD5_OF_ONE).size(3L).build(),
+                ObjectIdentifier.builder().key("b").eTag("other").build(),
+                ObjectIdentifier.builder().key("c").size(4L).build(),
+                ObjectIdentifier.builder().key("missing").eTag("other").build())));
+
+        assertThat(result.errors()).map(error -> error.key() + " " + error.code())
+                .containsExactly("b PreconditionFailed", "c PreconditionFailed");
+        assertThat(list("", "", "", 10)).containsExactly("b", "c");
+        assertThat(versions()).as("three versions, and no marker for the missing key").hasSize(4);
+    }
+
+    @Test
+    void describes_each_version_by_its_attributes() {
+        versioning("Enabled");
+        String first = put("a", "one");
+        put("a", "longer");
+
+        GetObjectAttributesResponse found = s3.getObjectAttributes(r -> r.bucket(bucket).key("a").versionId(first)
+                .objectAttributesWithStrings("ObjectSize", "Checksum", "ObjectParts"));
+
+        assertThat(List.of(found.versionId(), found.objectSize(), found.checksum().checksumCRC32()))
+                .containsExactly(first, 3L, "emyG8Q==");
+        assertThat(found.objectParts()).isNull();
+        assertThat(found.eTag()).isNull();
+    }
+
+    @Test
+    void confirms_its_own_encryption_and_refuses_any_other() {
+        put("a", "one", r -> r.serverSideEncryption("AES256").storageClass("STANDARD"));
+
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("a")).serverSideEncryptionAsString()).isEqualTo("AES256");
+        assertThat(s3.getBucketEncryption(r -> r.bucket(bucket)).serverSideEncryptionConfiguration().rules().get(0)
+                .applyServerSideEncryptionByDefault().sseAlgorithmAsString()).isEqualTo("AES256");
+        assertThat(error(() -> put("b", "", r -> r.serverSideEncryption("aws:kms")))).isEqualTo("501 NotImplemented");
+        assertThat(error(() -> put("b", "", r -> r.sseCustomerAlgorithm("AES256")))).isEqualTo("501 NotImplemented");
+        assertThat(error(() -> put("b", "", r -> r.storageClass("GLACIER")))).isEqualTo("400 InvalidStorageClass");
+        assertThat(list("", "", "", 10)).containsExactly("a");
+    }
+
+    @Test
+    void a_bucket_keeps_its_location_and_tags() {
+        String name = bucket + "-far";
+        s3.createBucket(r -> r.bucket(name).createBucketConfiguration(more -> more.locationConstraint("eu-west-1")
+                .tags(Tag.builder().key("<team>").value("a & b").build())));
+        s3.createBucket(r -> r.bucket(name).createBucketConfiguration(more -> more.locationConstraint("other")));
+
+        assertThat(s3.getBucketLocation(r -> r.bucket(name)).locationConstraintAsString()).isEqualTo("eu-west-1");
+        assertThat(s3.getBucketTagging(r -> r.bucket(name)).tagSet()).map(tag -> tag.key() + "=" + tag.value())
+                .containsExactly("<team>=a & b");
+        s3.deleteBucketTagging(r -> r.bucket(name));
+        assertThat(error(() -> s3.getBucketTagging(r -> r.bucket(name)))).isEqualTo("404 NoSuchTagSet");
+    }
+
+    @Test
+    void the_owner_is_the_account() {
+        put("a", "one");
+
+        assertThat(List.of(s3.listBuckets().owner(), s3.getBucketAcl(r -> r.bucket(bucket)).owner(),
+                s3.listObjects(r -> r.bucket(bucket)).contents().get(0).owner()))
+                .map(owner -> owner.id() + " " + owner.displayName()).containsOnly("alice alice");
     }
 
     @Test

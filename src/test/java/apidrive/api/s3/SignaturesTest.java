@@ -134,6 +134,7 @@ class SignaturesTest {
 
         assertThat(s3.person().read(urlOfVersion2(600))).isEqualTo("text");
         assertThat(s3.person().read(urlOfVersion2(600) + "&tagging")).contains("SignatureDoesNotMatch");
+        assertThat(s3.person().read(urlOfVersion2(600) + "&attributes")).contains("SignatureDoesNotMatch");
         assertThat(s3.person().read(urlOfVersion2(-60))).contains("expired");
     }
 
@@ -154,8 +155,15 @@ class SignaturesTest {
     }
 
     @Test
-    void refuses_a_policy_with_names_that_could_fill_the_heap() {
-        assertThat(post(form(600, "text", "{\"" + "n".repeat(129) + "\": \"\"}"))).contains("more than 128");
+    void a_form_has_only_the_fields_that_its_policy_names() {
+        String typed = "--border\r\nContent-Disposition: form-data; name=Content-Type\r\n\r\n%s\r\n";
+        String ofImages = form(600, "text", "{\"bucket\": \"box\"}, [\"starts-with\", \"$Content-Type\", \"image/\"]");
+
+        assertThat(post(typed.formatted("image/png") + form(600, "text"))).contains("AccessDenied");
+        assertThat(post(typed.formatted("image/png,text/html") + ofImages)).contains("AccessDenied");
+        assertThat(post(form(600, "text", "{\"bucket\": \"other\"}"))).contains("AccessDenied");
+        assertThat(post(form(600, "text", "[\"ends-with\", \"$key\", \"\"]"))).contains("InvalidPolicyDocument");
+        assertThat(post(typed.formatted("image/png") + ofImages.replace("a.txt", "a.png"))).isEmpty();
     }
 
     @Test
@@ -191,13 +199,21 @@ class SignaturesTest {
 
     @Test
     void missing_features_answer_not_implemented_and_change_nothing() throws IOException {
-        for (Call call : List.of(new Call("GET", "/s3/box?policy"), new Call("PUT", "/s3/box?lifecycle"),
+        for (Call call : List.of(new Call("GET", "/s3/box?website"), new Call("PUT", "/s3/box?replication"),
                 new Call("DELETE", "/s3/box?intelligent-tiering"), new Call("PUT", "/s3/box/no?renameObject"),
                 new Call("PUT", "/s3/box/no").with("x-amz-object-lock-mode", "COMPLIANCE"),
                 new Call("PUT", "/s3/box/no").with("x-amz-acl", "public-read"))) {
             assertThat(call.send()).startsWith("HTTP/1.1 501").contains("<Code>NotImplemented");
         }
         assertMissing("no");
+    }
+
+    @Test
+    void only_a_new_bucket_needs_a_name_that_works_in_a_host_name() throws IOException {
+        s3.person().status("PUT", FILES + "alice/made_in_browser/");
+
+        assertThat(new Call("PUT", "/s3/made_in_browser").send()).contains("200 OK");
+        assertThat(new Call("PUT", "/s3/made_here").send()).contains("InvalidBucketName");
     }
 
     @Test

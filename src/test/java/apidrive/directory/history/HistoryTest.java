@@ -375,7 +375,7 @@ class HistoryTest {
     }
 
     private void deleteKey(String file, Optional<String> id) {
-        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(key(file), id, any -> { })), app);
+        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(key(file), id, Optional.empty())), app);
     }
 
     /** Drafts of equal size have equal bytes. */

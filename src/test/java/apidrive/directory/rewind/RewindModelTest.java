@@ -87,7 +87,8 @@ class RewindModelTest extends RewindFixture {
                 case 10 -> directory.delete(path(folder()), ada, NONE, false);
                 case 11, 12 -> moveAwayAndBack(any, target);
                 default -> new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(
-                        new ObjectKey("ada", "versioned", "f" + random.nextInt(3)), Optional.empty(), key -> { })),
+                        new ObjectKey("ada", "versioned", "f" + random.nextInt(3)), Optional.empty(),
+                        Optional.empty())),
                         ada);
             }
         } catch (ProblemException impossible) {

@@ -11,16 +11,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.s3.format.S3Error;
 import apidrive.common.wire.BulkInput;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
 
-/**
- * Decodes an {@code aws-chunked} body, and checks the signature of each chunk at its end. S3Proxy's decoder was
- * rejected: it keeps whole chunks in memory, and accepts a missing or wrongly signed trailer.
- */
+/** Decodes an {@code aws-chunked} body without keeping its chunks, and checks the signature of each at its end. */
 final class ChunkedBody extends BulkInput {
     private static final int MAX_LINE = 256;  // the longest valid line has 96 bytes
     private static final Pattern CHUNK = Pattern.compile("(\\p{XDigit}{1,15})(?:;chunk-signature=(\\w+))?");
@@ -112,7 +108,7 @@ final class ChunkedBody extends BulkInput {
 
     private static void require(boolean isValid) {
         if (!isValid) {
-            throw new S3ProxyException(S3ErrorCode.INCOMPLETE_BODY, "The aws-chunked body is incomplete or invalid.");
+            throw S3Error.INCOMPLETE_BODY.because("The aws-chunked body is incomplete or invalid.");
         }
     }
 }

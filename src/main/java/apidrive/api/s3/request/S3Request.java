@@ -28,17 +28,14 @@ public record S3Request(Identity identity, String method, String bucket, String 
 
     /** Returns a parameter that is a number. Throws MALFORMED if it is negative or has more than ten digits. */
     public Optional<Integer> number(String name) {
-        return parameter(name).map(text -> {
-            if (!text.matches("\\d{1,10}")) {
-                throw MALFORMED.because(name + " must be a number that is not negative");
-            }
-            return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(text));
-        });
+        return parameter(name).map(text -> number(name, text));
     }
 
-    /** Whether the body is the content of an object or a part. Any other body is a small XML document. */
-    public boolean isUpload() {
-        return method.equals("PUT") && !key.isEmpty() && header("x-amz-copy-source").isEmpty()
-                && parameter("acl").isEmpty() && parameter("tagging").isEmpty();
+    /** Reads the value of a parameter or header. Throws MALFORMED if it is negative or has more than ten digits. */
+    public static int number(String name, String text) {
+        if (!text.matches("\\d{1,10}")) {
+            throw MALFORMED.because(name + " must be a number that is not negative");
+        }
+        return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(text));
     }
 }

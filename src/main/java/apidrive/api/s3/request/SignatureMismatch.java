@@ -1,27 +1,23 @@
 package apidrive.api.s3.request;
 
 import java.util.Map;
-import java.util.TreeMap;
 
+import apidrive.api.s3.format.S3Error;
 import apidrive.directory.secret.Secret;
 
-/** A wrong signature, with the texts that the node signed. It never contains the right signature. */
-public final class SignatureMismatch extends RuntimeException {
-    private final transient Map<String, String> elements;
-
-    private SignatureMismatch(Map<String, String> elements) {
-        super("The signature does not match. Check the secret, and that no proxy changes the host, port or path.");
-        this.elements = elements;
+/** Compares signatures. */
+final class SignatureMismatch {
+    private SignatureMismatch() {
     }
 
-    /** Compares in constant time. {@code elements} are added to the error document. */
-    static void check(String expected, String provided, Map<String, String> elements) {
+    /**
+     * Throws SignatureDoesNotMatch unless two signatures are equal; compares in constant time. The error document has
+     * the {@code texts} that the node signed, and never the right signature.
+     */
+    static void check(String expected, String provided, Map<String, String> texts) {
         if (!Secret.areEqual(expected, provided)) {
-            throw new SignatureMismatch(elements);
+            throw S3Error.SIGNATURE_DOES_NOT_MATCH.because("The signature does not match. Check the secret, and that "
+                    + "no proxy changes the host, port or path.").withElements(texts);
         }
-    }
-
-    public Map<String, String> elements() {
-        return new TreeMap<>(elements);
     }
 }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,10 +18,9 @@ import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /** Checks AWS Signature Version 2, with which boto3 and s3cmd still presign by default. */
 final class SignatureV2 {
-    /** Only these parameters, and those that begin with {@code response-}, are signed. */
-    private static final Set<String> SUBRESOURCES = Set.of("acl", "cors", "delete", "lifecycle", "location", "logging",
-            "notification", "partNumber", "policy", "requestPayment", "tagging", "uploadId", "uploads", "versionId",
-            "versioning", "versions", "website");
+    /** The parameters that are signed, besides those that choose the operation. */
+    private static final Pattern SIGNED =
+            Pattern.compile("logging|partNumber|requestPayment|response-.*|versionId|website");
 
     private SignatureV2() {
     }
@@ -32,7 +31,7 @@ final class SignatureV2 {
                 .map(one -> one.getKey() + ":" + HeaderText.decode(one.getValue()).trim() + "\n")
                 .collect(Collectors.joining());
         String query = new TreeMap<>(head.parameters()).entrySet().stream()
-                .filter(one -> SUBRESOURCES.contains(one.getKey()) || one.getKey().startsWith("response-"))
+                .filter(one -> Operation.SUBRESOURCES.contains(one.getKey()) || SIGNED.matcher(one.getKey()).matches())
                 .map(one -> one.getKey() + (one.getValue().isEmpty() ? "" : "=" + one.getValue()))
                 .collect(Collectors.joining("&"));
         String start = String.join("\n", head.method(), head.header("content-md5").orElse(""),

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.S3Failure;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Identity;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
 
 /** Authenticates S3 requests by their signature and its time, without reading a body. Thread-safe. */
 public final class Signatures {
@@ -46,10 +46,10 @@ public final class Signatures {
     public Signer check(RequestHead head) {
         try {
             return checkExactly(head);
-        } catch (SignatureMismatch asReceived) {
+        } catch (S3Failure asReceived) {
             try {
                 return checkExactly(head.withOtherCaseOfCharset().orElseThrow(() -> asReceived));
-            } catch (SignatureMismatch e) {
+            } catch (S3Failure e) {
                 throw asReceived;
             }
         }
@@ -121,7 +121,7 @@ public final class Signatures {
     }
 
     private AccessKeys.Key key(String id) {
-        return keys.find(id).orElseThrow(() -> new S3ProxyException(S3ErrorCode.INVALID_ACCESS_KEY_ID,
+        return keys.find(id).orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because(
                 "The access key is unknown, has ended, or was encrypted with another master key."));
     }
 
@@ -129,7 +129,7 @@ public final class Signatures {
     private Instant requireRecentTime(RequestHead head) {
         Instant time = time(head.allHeaders().getOrDefault("x-amz-date", head.header("date").orElse("")));
         if (Duration.between(time, clock.instant()).abs().compareTo(MAX_SKEW) > 0) {
-            throw new S3ProxyException(S3ErrorCode.REQUEST_TIME_TOO_SKEWED, "The time of the request is more than "
+            throw S3Error.REQUEST_TIME_TOO_SKEWED.because("The time of the request is more than "
                     + MAX_SKEW.toMinutes() + " minutes from the server's, " + TIME.format(clock.instant()) + ".");
         }
         return time;

@@ -4,9 +4,11 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +16,11 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
+import apidrive.api.s3.format.ChecksumAlgorithm;
+import apidrive.api.s3.format.S3Error;
 import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Digest;
-import org.gaul.s3proxy.S3ErrorCode;
-import org.gaul.s3proxy.S3ProxyException;
-import org.gaul.s3proxy.checksum.FlexChecksum;
-import software.amazon.awssdk.checksums.DefaultChecksumAlgorithm;
-import software.amazon.awssdk.checksums.SdkChecksum;
+import com.google.common.collect.Maps;
 
 /**
  * The body of a request, checked against its declared length, digests and signatures while it is read. If a check
@@ -32,17 +32,13 @@ public final class VerifiedBody extends BulkInput {
     private static final Pattern MD5 = Pattern.compile("[A-Za-z0-9+/]{22}==");
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
-    /** An {@code x-amz-checksum-} header or trailer. {@code value} is in Base64. */
-    public record Checksum(FlexChecksum algorithm, String value) {
-    }
-
-    private record Check(String header, SdkChecksum actual, Supplier<byte[]> expected, S3ErrorCode error) {
+    private record Check(String header, MessageDigest actual, Supplier<byte[]> expected, S3Error error) {
     }
 
     private final InputStream in;
     private final OptionalLong length;
     private final List<Check> checks = new ArrayList<>();
-    private Optional<Supplier<Checksum>> checksum = Optional.empty();
+    private final Map<String, Supplier<String>> checksum = new HashMap<>();
     private long position;
     private boolean isVerified;
     private RuntimeException failure;
@@ -61,7 +57,7 @@ public final class VerifiedBody extends BulkInput {
         VerifiedBody body = CHUNKED.matcher(payload).matches() ? chunked(in, headers, payload, signatures)
                 : plain(in, headers, payload);
         Optional.ofNullable(headers.get("content-md5")).ifPresent(body::expectMd5);
-        for (FlexChecksum algorithm : FlexChecksum.values()) {
+        for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
             if (headers.containsKey(algorithm.header())) {
                 body.expectChecksum(algorithm, () -> headers.get(algorithm.header()));
             }
@@ -74,9 +70,9 @@ public final class VerifiedBody extends BulkInput {
         return length;
     }
 
-    /** Returns the checksum that the client sent; empty until the body has been read and verified. */
-    public Optional<Checksum> checksum() {
-        return checksum.filter(any -> isVerified).map(Supplier::get);
+    /** Returns the checksum that the client sent, by the name of its algorithm; empty until the body is verified. */
+    public Map<String, String> checksum() {
+        return isVerified ? Map.copyOf(Maps.transformValues(checksum, Supplier::get)) : Map.of();
     }
 
     @Override
@@ -106,11 +102,11 @@ public final class VerifiedBody extends BulkInput {
 
     private void verify() throws IOException {
         if (position != length.orElse(position) || in.read() >= 0) {
-            throw new S3ProxyException(S3ErrorCode.INCOMPLETE_BODY);
+            throw S3Error.INCOMPLETE_BODY.because("The body does not have the declared length.");
         }
         for (Check check : checks) {
-            if (!Arrays.equals(check.expected().get(), check.actual().getChecksumBytes())) {
-                throw new S3ProxyException(check.error(), "The body does not match " + check.header() + ".");
+            if (!Arrays.equals(check.expected().get(), check.actual().digest())) {
+                throw check.error().because("The body does not match " + check.header() + ".");
             }
         }
         isVerified = true;
@@ -124,8 +120,8 @@ public final class VerifiedBody extends BulkInput {
         if (!payload.equals(SignatureV4.UNSIGNED_PAYLOAD)) {
             Digest digest = Digest.parse(payload)
                     .orElseThrow(() -> MALFORMED.because(SignatureV4.PAYLOAD_HEADER + " is not valid"));
-            body.checks.add(new Check(SignatureV4.PAYLOAD_HEADER, FlexChecksum.SHA256.newChecksum(), digest::bytes,
-                    S3ErrorCode.X_AMZ_CONTENT_S_H_A_256_MISMATCH));
+            body.checks.add(new Check(SignatureV4.PAYLOAD_HEADER, ChecksumAlgorithm.SHA256.begin(), digest::bytes,
+                    S3Error.CONTENT_SHA256_MISMATCH));
         }
         return body;
     }
@@ -136,11 +132,11 @@ public final class VerifiedBody extends BulkInput {
         if (isSigned && signatures.isEmpty()) {
             throw MALFORMED.because("signed chunks need signature version 4");
         }
-        Optional<FlexChecksum> trailer = Optional.ofNullable(headers.get("x-amz-trailer"))
-                .map(name -> Optional.ofNullable(FlexChecksum.fromHeaderName(name))
+        Optional<ChecksumAlgorithm> trailer = Optional.ofNullable(headers.get("x-amz-trailer"))
+                .map(name -> ChecksumAlgorithm.ofHeader(name)
                         .orElseThrow(() -> Features.notImplemented("The trailer " + name)));
         ChunkedBody chunks =
-                new ChunkedBody(in, isSigned ? signatures : Optional.empty(), trailer.map(FlexChecksum::header));
+                new ChunkedBody(in, isSigned ? signatures : Optional.empty(), trailer.map(ChecksumAlgorithm::header));
         VerifiedBody body = new VerifiedBody(chunks, headers.get("x-amz-decoded-content-length"));
         trailer.ifPresent(algorithm -> body.expectChecksum(algorithm, chunks::trailer));
         return body;
@@ -148,18 +144,18 @@ public final class VerifiedBody extends BulkInput {
 
     private void expectMd5(String value) {
         if (!MD5.matcher(value).matches()) {
-            throw new S3ProxyException(S3ErrorCode.INVALID_DIGEST, "Content-MD5 must be 16 bytes in Base64.");
+            throw S3Error.INVALID_DIGEST.because("Content-MD5 must be 16 bytes in Base64.");
         }
-        checks.add(new Check("Content-MD5", SdkChecksum.forAlgorithm(DefaultChecksumAlgorithm.MD5),
-                () -> Base64.getDecoder().decode(value), S3ErrorCode.BAD_DIGEST));
+        checks.add(new Check("Content-MD5", Digest.begin("MD5"),
+                () -> Base64.getDecoder().decode(value), S3Error.BAD_DIGEST));
     }
 
-    private void expectChecksum(FlexChecksum algorithm, Supplier<String> value) {
-        if (checksum.isPresent()) {
-            throw new S3ProxyException(S3ErrorCode.INVALID_REQUEST, "Send only one x-amz-checksum- value.");
+    private void expectChecksum(ChecksumAlgorithm algorithm, Supplier<String> value) {
+        if (!checksum.isEmpty()) {
+            throw S3Error.INVALID_REQUEST.because("Send only one x-amz-checksum- value.");
         }
-        checksum = Optional.of(() -> new Checksum(algorithm, value.get()));
-        checks.add(new Check(algorithm.header(), algorithm.newChecksum(), () -> algorithm.decodeValue(value.get()),
-                S3ErrorCode.BAD_DIGEST));
+        checksum.put(algorithm.name(), value);
+        checks.add(new Check(algorithm.header(), algorithm.begin(), () -> algorithm.decode(value.get()),
+                S3Error.BAD_DIGEST));
     }
 }

@@ -1,0 +1,95 @@
+package apidrive.api.s3;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.Features;
+import apidrive.directory.Bucket;
+import apidrive.directory.s3.BucketSettings;
+import apidrive.http.Answer;
+
+/** Creates and deletes buckets, and answers for their location and versioning. */
+record BucketOperations(S3Storage storage, S3Call call) {
+    /** S3 names this region by an empty location. */
+    private static final String DEFAULT_REGION = "us-east-1";
+    private static final Pattern REGION = Pattern.compile("[\\w:.-]{1,64}");
+
+    /** Creating a bucket that exists changes nothing. */
+    Answer create() {
+        Map<BucketSettings.Name, String> settings = call.document().length == 0 ? Map.of() : readSettings();
+        if (!BucketName.isHostName(call.bucket()) && !exists()) {
+            throw BucketName.invalid();
+        }
+        if (storage.buckets().create(call.space(), call.bucket(), call.caller())) {
+            settings.forEach((name, value) ->
+                    storage.settings().set(call.space(), call.bucket(), call.caller(), name, Optional.of(value)));
+        }
+        return Answer.of(SC_OK).with("Location", "/" + call.bucket());
+    }
+
+    Answer head() {
+        return Answer.of(SC_OK).with("x-amz-bucket-region", location().orElse(DEFAULT_REGION));
+    }
+
+    Answer delete() {
+        storage.buckets().delete(call.space(), call.bucket(), call.caller());
+        return Answer.of(SC_NO_CONTENT);
+    }
+
+    /** The location is the name that the client gave. It has no effect on where the bytes are. */
+    Answer getLocation() {
+        return call.answer(XmlElement.root("LocationConstraint").withText(location().orElse("")));
+    }
+
+    Answer getVersioning() {
+        Bucket bucket = storage.buckets().get(call.space(), call.bucket(), call.caller());
+        XmlElement root = XmlElement.root("VersioningConfiguration");
+        return call.answer(switch (bucket.versioning()) {
+            case NEVER -> root;
+            case ENABLED -> root.add("Status", "Enabled");
+            case SUSPENDED -> root.add("Status", "Suspended");
+        });
+    }
+
+    Answer putVersioning() {
+        XmlElement root = call.xml("VersioningConfiguration").requireOnly("Status", "MfaDelete");
+        if (root.text("MfaDelete").equals(Optional.of("Enabled"))) {
+            throw Features.notImplemented("MfaDelete");
+        }
+        String status = root.requireChild("Status").text().strip();
+        if (!status.matches("Enabled|Suspended")) {
+            throw S3Error.MALFORMED_XML.because("Status must be Enabled or Suspended.");
+        }
+        storage.buckets().setVersioning(call.space(), call.bucket(), call.caller(), status.equals("Enabled"));
+        return Answer.of(SC_OK);
+    }
+
+    private boolean exists() {
+        return storage.buckets().list(call.space(), call.caller(), call.bucket() + "/", "").findAny().isPresent();
+    }
+
+    private Optional<String> location() {
+        return storage.settings().get(call.space(), call.bucket(), call.caller(), BucketSettings.Name.LOCATION);
+    }
+
+    private Map<BucketSettings.Name, String> readSettings() {
+        XmlElement root = call.xml("CreateBucketConfiguration").requireOnly("LocationConstraint", "Tags");
+        Map<BucketSettings.Name, String> settings = new EnumMap<>(BucketSettings.Name.class);
+        root.text("LocationConstraint").map(String::strip).filter(region -> !region.isEmpty()).ifPresent(region -> {
+            if (!REGION.matcher(region).matches()) {
+                throw MALFORMED.because("a location has at most 64 letters, digits, dots, colons and hyphens");
+            }
+            settings.put(BucketSettings.Name.LOCATION, region);
+        });
+        root.child("Tags").flatMap(Tagging::ofBucket).ifPresent(tags -> settings.put(BucketSettings.Name.TAGS, tags));
+        return settings;
+    }
+}

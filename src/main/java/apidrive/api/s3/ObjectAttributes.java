@@ -1,0 +1,66 @@
+package apidrive.api.s3;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.request.Features;
+import apidrive.api.s3.request.S3Request;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.Multipart;
+import apidrive.http.Answer;
+import apidrive.http.HttpDate;
+
+/** Answers GetObjectAttributes. */
+record ObjectAttributes(S3Storage storage, S3Call call) {
+    private static final String WANTED = "x-amz-object-attributes";
+    private static final List<String> NAMES = List.of("ETag", "Checksum", "ObjectParts", "StorageClass", "ObjectSize");
+    private static final int MAX_PARTS = 1_000;
+
+    Answer get() {
+        List<String> wanted = List.of(call.request().header(WANTED).orElse("").strip().split(" *, *"));
+        if (!NAMES.containsAll(wanted)) {
+            throw MALFORMED.because(WANTED + " must list some of " + String.join(", ", NAMES));
+        }
+        KeyVersion version = new ObjectReads(storage, call).find();
+        S3Conditions.of(call.request(), "").require(version);
+        XmlElement root = XmlElement.root("GetObjectAttributesResponse");
+        NAMES.stream().filter(wanted::contains).forEach(name -> attribute(name, version).ifPresent(root::add));
+        return ObjectHeaders.withVersion(call.answer(root), version)
+                .with("Last-Modified", HttpDate.of(ObjectHeaders.lastModified(version)));
+    }
+
+    private Optional<XmlElement> attribute(String name, KeyVersion version) {
+        XmlElement element = XmlElement.of(name);
+        Map<String, String> checksum = version.attributes().checksum();
+        return switch (name) {
+            case "ETag" -> Optional.of(element.withText(ObjectHeaders.entityTag(version.file()).replace("\"", "")));
+            case "Checksum" -> Optional.of(MultipartChecksum.addWithType(element, checksum))
+                    .filter(any -> !checksum.isEmpty());
+            case "ObjectParts" -> Optional.of(storage.multiparts().partsOf(version)).filter(all -> !all.isEmpty())
+                    .map(all -> addParts(element, all));
+            case "StorageClass" -> Optional.of(element.withText(Features.STANDARD));
+            default -> Optional.of(element.withText(version.size()));
+        };
+    }
+
+    /** Parts are counted from 1, without gaps. */
+    private XmlElement addParts(XmlElement element, List<Multipart.Part> parts) {
+        int limit = Math.min(MAX_PARTS, number("x-amz-max-parts").orElse(MAX_PARTS));
+        int after = Math.min(parts.size(), number("x-amz-part-number-marker").orElse(0));
+        int end = Math.min(parts.size(), after + limit);
+        return element.add("PartsCount", parts.size()).add("PartNumberMarker", after).add("NextPartNumberMarker", end)
+                .add("MaxParts", limit).add("IsTruncated", end < parts.size())
+                .addAll(IntStream.range(after, end).mapToObj(index -> MultipartChecksum.add(XmlElement.of("Part")
+                        .add("PartNumber", index + 1).add("Size", parts.get(index).size()),
+                        parts.get(index).checksum())));
+    }
+
+    private Optional<Integer> number(String header) {
+        return call.request().header(header).map(text -> S3Request.number(header, text));
+    }
+}

@@ -1,0 +1,208 @@
+package apidrive.api.s3.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static javax.xml.stream.XMLStreamConstants.END_ELEMENT;
+import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
+
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * An element of an S3 document, which has either a text or children. Namespaces and attributes are not read. Methods
+ * that read throw MalformedXML. Not thread-safe.
+ */
+public final class XmlElement {
+    public static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+    public static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
+    public static final String MEDIA_TYPE = "application/xml";
+    /** The characters that XML 1.0 cannot carry (§2.2). */
+    public static final Pattern INVALID_CHARACTER =
+            Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
+
+    /** Some clients need exactly three decimals. */
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final int MAX_ELEMENTS = 100_000;  // the longest document lists 10,000 parts
+    private static final int MAX_ATTRIBUTES = 32;
+    private static final int MAX_DEPTH = 16;
+
+    private final String name;
+    private String attributes = "";
+    private String text = "";
+    private List<XmlElement> children = List.of();  // allocated with the first child, because most elements have none
+
+    private XmlElement(String name) {
+        this.name = name;
+    }
+
+    /** Returns a new, empty element. */
+    public static XmlElement of(String name) {
+        return new XmlElement(name);
+    }
+
+    /** Returns a new, empty element in S3's namespace. */
+    public static XmlElement root(String name) {
+        return of(name).withAttribute("xmlns", NAMESPACE);
+    }
+
+    /** Reads a document in UTF-8 whose root has this name. A DTD is an error. */
+    public static XmlElement parse(byte[] document, String rootName) {
+        try {
+            String xml = UTF_8.newDecoder().decode(ByteBuffer.wrap(document)).toString();
+            XmlElement root = read(reader(xml.startsWith("\uFEFF") ? xml.substring(1) : xml));
+            if (!root.name.equals(rootName)) {
+                throw S3Error.MALFORMED_XML.because("The root of the document must be " + rootName + ".");
+            }
+            return root;
+        } catch (XMLStreamException | CharacterCodingException e) {
+            throw S3Error.MALFORMED_XML.because("The body must be a well-formed " + rootName + " document in UTF-8.");
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** The exact text, with its whitespace; empty if the element has children. */
+    public String text() {
+        return text;
+    }
+
+    public List<XmlElement> children(String childName) {
+        return children.stream().filter(child -> child.name.equals(childName)).toList();
+    }
+
+    /** Returns the child with this name. Throws if there are several. */
+    public Optional<XmlElement> child(String childName) {
+        List<XmlElement> found = children(childName);
+        if (found.size() > 1) {
+            throw S3Error.MALFORMED_XML.because(name + " has more than one " + childName + ".");
+        }
+        return found.stream().findFirst();
+    }
+
+    /** Returns the child with this name. Throws unless there is exactly one. */
+    public XmlElement requireChild(String childName) {
+        return child(childName).orElseThrow(() -> S3Error.MALFORMED_XML.because(name + " needs " + childName + "."));
+    }
+
+    /** Returns the text of the child with this name. Throws if there are several. */
+    public Optional<String> text(String childName) {
+        return child(childName).map(XmlElement::text);
+    }
+
+    /** Returns this element. Throws if a child has another name, so that a misspelt setting is never ignored. */
+    public XmlElement requireOnly(String... childNames) {
+        for (XmlElement child : children) {
+            if (!List.of(childNames).contains(child.name)) {
+                throw S3Error.MALFORMED_XML.because(name + " cannot have " + child.name + " here.");
+            }
+        }
+        return this;
+    }
+
+    /** Sets the text. An {@link Instant} is written in ISO 8601, any other value with {@code toString}. */
+    public XmlElement withText(Object value) {
+        text = value instanceof Instant time ? TIME.format(time) : value.toString();
+        return this;
+    }
+
+    /** Adds an attribute. {@code value} is a constant, which needs no escaping. */
+    public XmlElement withAttribute(String attributeName, String value) {
+        attributes += " " + attributeName + "=\"" + value + "\"";
+        return this;
+    }
+
+    /** Adds a child at the end, and returns this element. */
+    public XmlElement add(XmlElement child) {
+        if (children.isEmpty()) {
+            children = new ArrayList<>();
+        }
+        children.add(child);
+        return this;
+    }
+
+    /** Adds a child {@linkplain #withText with a text}, and returns this element. */
+    public XmlElement add(String childName, Object value) {
+        return add(of(childName).withText(value));
+    }
+
+    /** Adds a child {@linkplain #withText with a text} if there is a value, and returns this element. */
+    public XmlElement add(String childName, Optional<?> value) {
+        return value.map(present -> add(of(childName).withText(present))).orElse(this);
+    }
+
+    /** Adds children at the end, and returns this element. */
+    public XmlElement addAll(Stream<XmlElement> more) {
+        more.forEach(this::add);
+        return this;
+    }
+
+    /** Returns valid XML without a declaration. Each {@link #INVALID_CHARACTER} becomes U+FFFD. */
+    public String toXml() {
+        return INVALID_CHARACTER.matcher(write(new StringBuilder())).replaceAll("\uFFFD");
+    }
+
+    /** Returns XML as Amazon writes it: an {@link #INVALID_CHARACTER} becomes a reference such as {@code &#1;}. */
+    public String toXmlWithReferences() {
+        return INVALID_CHARACTER.matcher(write(new StringBuilder()))
+                .replaceAll(found -> "&#" + (int) found.group().charAt(0) + ";");
+    }
+
+    private StringBuilder write(StringBuilder xml) {
+        xml.append('<').append(name).append(attributes).append('>');
+        xml.append(text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+                .replace("\r", "&#13;"));  // a parser would read it as a line feed
+        children.forEach(child -> child.write(xml));
+        return xml.append("</").append(name).append('>');
+    }
+
+    /** Reads namespaces as plain attributes: the JDK's parser does not limit them, and needs quadratic time. */
+    private static XMLStreamReader reader(String xml) throws XMLStreamException {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+        factory.setProperty("jdk.xml.elementAttributeLimit", MAX_ATTRIBUTES);
+        factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
+        return factory.createXMLStreamReader(new StringReader(xml));
+    }
+
+    private static XmlElement read(XMLStreamReader xml) throws XMLStreamException {
+        XmlElement document = of("");
+        Deque<XmlElement> open = new ArrayDeque<>(List.of(document));
+        StringBuilder text = new StringBuilder();
+        int count = 0;
+        for (xml.nextTag(); xml.hasNext(); xml.next()) {  // nextTag fails on a DTD
+            if (xml.getEventType() == START_ELEMENT) {
+                if (++count > MAX_ELEMENTS) {
+                    throw S3Error.MALFORMED_XML.because("A document has at most " + MAX_ELEMENTS + " elements.");
+                }
+                XmlElement child = of(xml.getLocalName().substring(xml.getLocalName().indexOf(':') + 1));
+                open.element().add(child);
+                open.push(child);
+                text.setLength(0);
+            } else if (xml.getEventType() == END_ELEMENT) {
+                XmlElement closed = open.pop();
+                closed.text = closed.children.isEmpty() ? text.toString() : "";
+            } else if (xml.isCharacters()) {
+                text.append(xml.getText());
+            }
+        }
+        return document.children.get(0);
+    }
+}

@@ -1,0 +1,68 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
+import apidrive.directory.Bucket;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * The settings of buckets that only S3 reads. Each is a text, whose size the caller has limited. Methods throw
+ * BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe.
+ */
+public final class BucketSettings {
+    private static final String GET =
+            "SELECT value FROM directory.bucket_setting WHERE space = ? AND entry = ? AND name = ?";
+    private static final String PUT = """
+            INSERT INTO directory.bucket_setting (space, entry, name, value) VALUES (?, ?, ?, ?)
+                ON CONFLICT (space, entry, name) DO UPDATE SET value = excluded.value""";
+    private static final String DELETE =
+            "DELETE FROM directory.bucket_setting WHERE space = ? AND entry = ? AND name = ?";
+
+    public enum Name { LOCATION, TAGS }
+
+    private final Directory directory;
+    private final Database database;
+
+    public BucketSettings(Directory directory, Database database) {
+        this.directory = directory;
+        this.database = database;
+    }
+
+    /** Returns a setting; empty if it is not set. */
+    public Optional<String> get(String space, String bucket, Caller caller, Name name) {
+        return database.inSnapshot(connection ->
+                get(connection, Bucket.requireVisible(connection, space, bucket, caller), name));
+    }
+
+    /** Sets a setting, or deletes it if {@code value} is empty. Not for limited keys. */
+    public void set(String space, String bucketName, Caller caller, Name name, Optional<String> value) {
+        caller.limit().requireNone();
+        FilePath path = Bucket.path(space, bucketName);
+        directory.run(Action.ANNOTATE, path, caller, change -> {
+            Bucket bucket = Bucket.require(change.connection(), space, bucketName, caller, Right.CHANGE);
+            if (get(change.connection(), bucket, name).equals(value)) {
+                return;
+            }
+            if (value.isPresent()) {
+                Sql.run(change.connection(), PUT, bucket.space(), bucket.entry(), name.name(), value.get());
+                change.rows().add(1, value.get());
+            } else {
+                Sql.run(change.connection(), DELETE, bucket.space(), bucket.entry(), name.name());
+            }
+            change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));
+        });
+    }
+
+    private static Optional<String> get(Connection connection, Bucket bucket, Name name) throws SQLException {
+        return Sql.first(connection, GET, row -> row.getString(1), bucket.space(), bucket.entry(), name.name());
+    }
+}
