@@ -20,6 +20,16 @@ import apidrive.directory.share.Shares;
  */
 final class MovedShares {
     private static final int ROWS = 3;  // of one share: right, share and origin
+    /**
+     * A reset locks its account. Otherwise it could look for an origin while the move replaces it, and find neither
+     * the old row nor the new one.
+     */
+    private static final String LOCK_ACCOUNTS = MovedTree.WITH_MOVED + """
+            SELECT FROM directory.account WHERE account = ANY (ARRAY(
+                   SELECT found.account FROM moved, LATERAL (
+                          SELECT origin.account FROM directory.share JOIN directory.origin USING (space)
+                           WHERE space = source AND entry = old AND origin.share = share.id OFFSET 0) AS found))
+             ORDER BY account FOR NO KEY UPDATE""";
     /** Waits for downloads that are being counted. Skips suspended shares, open buckets, and the target's owner. */
     private static final String COPY = MovedTree.WITH_MOVED + """
             , surviving AS (
@@ -55,6 +65,7 @@ final class MovedShares {
         int space = tree.folder().space();
         String owner = Shares.owner(connection, tree.folder().path());
         if (Shares.mayShare(connection, owner, mover)) {
+            Sql.run(connection, LOCK_ACCOUNTS, tree.values());
             List<Copied> copied = Sql.rows(connection, COPY, row -> new Copied(row.getObject(1, UUID.class),
                     row.getString(2)), tree.values(owner, mover.account().orElse(null)));
             Shares.requireFewEnough(connection, space, copied.stream().map(Copied::subject).distinct().toList());

@@ -8,12 +8,16 @@ import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +72,33 @@ class CrossSpaceMoveTest extends RowsOnly {
             CrossSpaceMove move = new CrossSpaceMove(path("bob/a"), path("ada/a"), NONE, false);
             assertThatThrownBy(() -> move.run(directory, bob)).matches(FORBIDDEN::matches);
         });
+    }
+
+    @Test
+    void a_reset_during_the_move_suspends_the_share_in_its_new_space() {
+        put(ada, "ada/f/a", 1);
+        share(ada, "ada/f/", person("cleo"));
+        database.execute("""
+                INSERT INTO directory.origin (kind, target, space, account, actor, credential_kind, credential_name,
+                                              client, needs_review)
+                SELECT 'share', id, space, creator, 'ada', 'token', 'stolen', '::1', false FROM directory.share""");
+        CompletableFuture<Void> moved = new CompletableFuture<>();
+        CompletableFuture<Void> reset = moved.thenRunAsync(() -> runner.run(connection -> {
+            Sql.run(connection, "SELECT FROM directory.account WHERE name = 'ada' FOR NO KEY UPDATE");
+            Suspension.ofAccount(connection, ada.account().orElseThrow(), false);
+        }), task -> Threads.start("reset", task));
+
+        directory.transfer(path("ada/f/"), path("bob/f/"), ADMINISTRATOR, (source, target) -> {
+            new CrossSpaceMove(path("ada/f/"), path("bob/f/"), NONE, false).run(source, target);
+            moved.complete(null);
+            await().until(() -> database.number("""
+                    SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                     WHERE datname = current_database() AND NOT granted""") > 0);
+        });
+        reset.join();
+
+        assertThat(database.texts("SELECT may_read::text FROM directory.share NATURAL JOIN directory.right"))
+                .containsExactly("false");
     }
 
     @Test
