@@ -24,16 +24,17 @@ import apidrive.directory.right.Caller;
 
 /** Finds the files that changed last in a caller's own space, its groups and its received shares. Thread-safe. */
 public final class RecentFiles {
-    private static final PageLimit FILES = PageLimit.ofAnswer(50);
+    /** An answer merges two such lists. */
+    private static final PageLimit FILES = new PageLimit(50, PageLimit.ANSWER_BYTES / 2);
     /** More than the answer has, because some have gone to the trash with their folders, or have left a share. */
     private static final PageLimit CANDIDATES = PageLimit.ofAnswer(500);
     /** After this, no further space is read. Other people decide how many shares a caller receives. */
     private static final Duration MAX_TIME = Duration.ofSeconds(5);
     private static final String SPACES = """
-            SELECT space, name FROM directory.space
+            SELECT name, ('account ' || account = ANY (?)) IS TRUE AS is_own FROM directory.space
              WHERE 'account ' || account = ANY (?)
                 OR space IN (SELECT space FROM directory.share WHERE subject = ANY (?))
-             ORDER BY 'account ' || account = ANY (?) DESC NULLS LAST, name""";
+             ORDER BY is_own DESC, name""";
     /** The last row of each file that says where it is or what it contains, unless that row is a deletion. */
     private static final String LAST_CHANGES = """
             AND position > (SELECT max(position) - %d FROM directory.change WHERE space = ?)
@@ -48,7 +49,8 @@ public final class RecentFiles {
     public record Recent(FilePath path, Entry entry, Instant changedAt) {
     }
 
-    private record Space(int number, String name) {
+    /** {@code isOwn} also for the space of a group. */
+    private record Space(String name, boolean isOwn) {
     }
 
     private record Candidate(FilePath path, Instant changedAt) {
@@ -60,12 +62,25 @@ public final class RecentFiles {
         this.database = database;
     }
 
-    /** Returns at most 50 files, the newest first. */
+    /**
+     * Returns at most 50 files, the newest first. A caller cannot decline a share, so the files of shares push out
+     * only half of those in its own space and its groups.
+     */
     public List<Recent> of(Caller caller) {
-        long start = System.nanoTime();
+        long deadline = System.nanoTime() + MAX_TIME.toNanos();
+        List<Space> spaces = database.inTransaction(connection -> spaces(connection, caller));
+        List<Recent> own = newest(spaces.stream().filter(Space::isOwn).toList(), caller, deadline);
+        List<Recent> shared = newest(spaces.stream().filter(space -> !space.isOwn()).toList(), caller, deadline);
+        int maxShared = FILES.items() - Math.min(own.size(), FILES.items() / 2);
+        return Stream.concat(own.stream(), shared.stream().limit(maxShared))
+                .sorted(Comparator.comparing(Recent::changedAt).reversed()).limit(FILES.items()).toList();
+    }
+
+    /** Reads no further space after {@code deadline}, a {@link System#nanoTime}. */
+    private List<Recent> newest(List<Space> spaces, Caller caller, long deadline) {
         List<Candidate> newest = List.of();
-        for (Space space : database.inTransaction(connection -> spaces(connection, caller))) {
-            if (System.nanoTime() - start > MAX_TIME.toNanos()) {
+        for (Space space : spaces) {
+            if (System.nanoTime() - deadline > 0) {
                 break;
             }
             Fold.catchUp(database, space.name());
@@ -79,7 +94,7 @@ public final class RecentFiles {
 
     private static List<Space> spaces(Connection connection, Caller caller) throws SQLException {
         Object subjects = connection.createArrayOf("text", caller.accountAndGroups(connection).toArray());
-        return Sql.rows(connection, SPACES, row -> new Space(row.getInt(1), row.getString(2)), subjects, subjects,
+        return Sql.rows(connection, SPACES, row -> new Space(row.getString(1), row.getBoolean(2)), subjects, subjects,
                 subjects);
     }
 

@@ -8,14 +8,16 @@ import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -200,6 +202,20 @@ class ActivityTest {
 
         assertThat(recent.all("Entries.Path")).containsExactly("twice", "lent/e", "b", "new/a");
         assertThat(recent.all("Entries.Space")).containsExactly("cleo", "ada", "club", "cleo");
+    }
+
+    @Test
+    void shared_files_leave_half_of_the_recent_files_to_ones_own() {
+        TestClient dan = invite(admin, "dan");
+        write("flood/0");
+        share(ada, "ada/flood/", "With", "dan");
+        dan.write(FILES + "dan/0", "text");
+        IntStream.range(1, 30).forEach(number -> dan.ok("POST", FILES + "dan/0?copy=" + number));
+        IntStream.range(1, 51).forEach(number -> ada.ok("POST", ADA + "flood/0?copy=flood/" + number));
+
+        List<String> spaces = dan.get("/api/drive/recent").all("Entries.Space");
+
+        assertThat(spaces).hasSize(50).startsWith("ada").filteredOn("dan"::equals).hasSize(25);
     }
 
     private static List<String> activity(TestClient client, String path, String member) {
