@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.Client;
+import apidrive.common.batch.FairQueue;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.directory.log.ChangeFeed;
@@ -33,15 +33,13 @@ public final class ChangesHandler implements Handler {
     private static final String PATH = "/api/drive/changes";
     private static final int MAX_WAIT_SECONDS = 30;  // proxies usually give up after a minute
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-    private static final Duration RETRY = Duration.ofSeconds(5);
-    /** At most half of the threads that requests without a body have in addition to those for downloads. */
+    /** With the reserve, 3/4 of the threads that requests without a body have in addition to those for downloads. */
     private static final int MAX_WAITING =
             Ints.constrainToRange((int) (Runtime.getRuntime().maxMemory() >> 24), 16, 96);
 
     private final ChangeFeed feed;
     private final Authenticator authenticator;
-    private final Bulkhead waitLimit = new Bulkhead(MAX_WAITING, 0,
-            "too many requests wait for changes; ask again later, or without the parameter wait", RETRY);
+    private final WaitingPlaces places = new WaitingPlaces(MAX_WAITING);
 
     public ChangesHandler(ChangeFeed feed, Authenticator authenticator) {
         this.feed = feed;
@@ -62,10 +60,19 @@ public final class ChangesHandler implements Handler {
                 request.has("cursor") ? Optional.of(Cursor.parse(request.text("cursor"))) : Optional.empty();
         Batch first = read(request, cursor);
         boolean waits = first.isIdle() && cursor.isPresent() && !wait.isZero();
-        Batch batch = waits ? waitLimit.run(() -> await(request, first, wait)) : first;
+        Batch batch = waits ? awaitInPlace(request, first, wait) : first;
         return request.answer(new Document()
                 .with("Changes", batch.changes().stream().map(ChangesHandler::describe).toList())
                 .with("Cursor", batch.cursor().toString()).with("HasMore", batch.hasMore()));
+    }
+
+    private Batch awaitInPlace(FileRequest request, Batch idle, Duration wait) {
+        FairQueue.Ticket place = places.acquire(Client.current());
+        try {
+            return await(request, idle, wait);
+        } finally {
+            place.release();
+        }
     }
 
     private Batch await(FileRequest request, Batch idle, Duration wait) {
@@ -104,7 +111,7 @@ public final class ChangesHandler implements Handler {
             Thread.sleep(CHECK_INTERVAL.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", RETRY, e);
+            throw BUSY.because("the node is stopping", WaitingPlaces.RETRY, e);
         }
     }
 

@@ -79,7 +79,8 @@ public final class FairQueue {
         this(maxRunning, UNLIMITED, maxWaiting);
     }
 
-    private FairQueue(int maxRunning, int maxPerAddress, int maxWaiting) {
+    /** Also limits each address, like {@link #perAddress}. */
+    public FairQueue(int maxRunning, int maxPerAddress, int maxWaiting) {
         this.maxRunning = maxRunning;
         this.maxPerAddress = maxPerAddress;
         this.maxWaiting = maxWaiting;
