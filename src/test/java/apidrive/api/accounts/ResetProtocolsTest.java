@@ -38,6 +38,8 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.key.JoinRequest;
+import apidrive.http.auth.AdministratorAnswer;
+import apidrive.testing.LogRecorder;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import com.google.common.hash.Hashing;
@@ -175,9 +177,12 @@ class ResetProtocolsTest {
         List<Socket> exports = List.of(begin("/api/admin/changes.csv", token),
                 begin("/api/admin/backup/snapshot", token));
 
-        reset("eve");
+        try (LogRecorder log = new LogRecorder()) {
+            reset("eve");
 
-        assertThat(exports).allSatisfy(export -> assertThat(finish(export)).isLessThan(LARGE / 2));
+            assertThat(exports).allSatisfy(export -> assertThat(finish(export)).isLessThan(LARGE / 2));
+            assertThat(log.lines()).noneMatch(line -> line.contains("at " + AdministratorAnswer.class.getName()));
+        }
     }
 
     /** For each way, a step that prepares a request; the request returns its status. */

@@ -18,9 +18,11 @@ import apidrive.directory.backup.CatalogItem;
 import apidrive.directory.secret.MasterKey;
 import apidrive.drive.backup.SegmentReader;
 import apidrive.drive.backup.Snapshot;
+import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.AdministratorAnswer;
+import com.google.common.io.CountingOutputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -78,7 +80,19 @@ public final class BackupResource {
     @Produces("application/zip")
     public StreamingOutput snapshot(@Context HttpServletRequest request) {
         audit.add(AccessFilter.actor(request), "backup", "network", Audit.DONE);
-        return out -> Snapshot.write(directory, masterKey.get(), new AdministratorAnswer(out, request));
+        return out -> {
+            CountingOutputStream sent = new CountingOutputStream(out);
+            try {
+                Snapshot.write(directory, masterKey.get(), new AdministratorAnswer(sent, request));
+            } catch (RuntimeException e) {
+                if (sent.getCount() == 0) {  // the client can still get a problem document
+                    throw e;
+                }
+                AbortedResponseFilter.guard(request, "snapshot", () -> {
+                    throw e;
+                });
+            }
+        };
     }
 
     /** Returns a {@link apidrive.drive.backup.Segment} of the item whose line of the catalog is the body. */
