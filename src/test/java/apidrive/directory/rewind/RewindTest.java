@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.wire.NodeId;
@@ -124,6 +125,20 @@ class RewindTest extends RewindFixture {
         }).toList();
 
         assertThatThrownBy(() -> rewind("ada/a/", moments.get(0))).matches(QUOTA_EXCEEDED::matches);
+    }
+
+    @Test
+    void rewinding_back_and_forth_ends_at_twice_the_limit_on_rows() {
+        put(ada, "ada/f/a", 10);
+        Instant before = directory.now();
+        move(ada, "ada/f/a", "ada/f/b");
+        Instant after = directory.now();
+        database.execute("""
+                UPDATE directory.row_usage SET counted = 0, added = 2 * row_limit - 5000 FROM directory.space
+                 WHERE space.space = row_usage.space""");
+
+        assertThatThrownBy(() -> IntStream.range(0, 500).forEach(n -> rewind("ada/f/", n % 2 == 0 ? before : after)))
+                .matches(QUOTA_EXCEEDED::matches);
     }
 
     @Test

@@ -199,20 +199,29 @@ class DeletedDataTest {
         storeAndDelete(from(12), FILES + "public/huge", 1);
         directory.update("UPDATE directory.pending_release SET size = 1e12 WHERE payer = ?", payer);
         releaseAll();
-        DeletedDataJob job = new DeletedDataJob(directory, () -> true,
-                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> new Capacity(0, 0));
+        DeletedDataJob job = jobOfFullDrive(directory);
 
         job.step(Instant.now());
 
         job.requireAllowed(Owner.of("address 192.0.2.13/32"));
-        Thread.currentThread().interrupt();  // ends the wait at once
-        Throwable refusal = catchThrowable(() -> job.requireAllowed(Owner.of(payer)));
-        Thread.interrupted();
-        assertThat(refusal).matches(BUSY::matches);
+        assertWaits(job, Owner.of(payer));
 
         directory.update("UPDATE directory.release_count SET at = at - interval '1 hour'");
         job.step(Instant.now());
         job.requireAllowed(Owner.of(payer));
+    }
+
+    @Test
+    void uploads_wait_while_the_history_is_far_over_its_budget() {
+        TestAccounts.invite(root, "hoarder");
+        String set = "UPDATE directory.space SET quota = 1, used = 0, parts = 0, stored = %s WHERE name = 'hoarder'";
+        node.directory().execute(set.formatted("1e12"));
+        DeletedDataJob job = jobOfFullDrive(new Database(node.directory().runner()));
+
+        job.step(Instant.now());
+        node.directory().execute(set.formatted("0"));
+
+        assertWaits(job, Owner.ofSpace("hoarder"));
     }
 
     @Test
@@ -257,6 +266,18 @@ class DeletedDataTest {
 
         first.get().is(201);
         kim.delete(FILES + "kim/a").is(204);
+    }
+
+    private static DeletedDataJob jobOfFullDrive(Database directory) {
+        return new DeletedDataJob(directory, () -> true,
+                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> new Capacity(0, 0));
+    }
+
+    private static void assertWaits(DeletedDataJob job, Owner payer) {
+        Thread.currentThread().interrupt();  // ends the wait at once
+        Throwable refusal = catchThrowable(() -> job.requireAllowed(payer));
+        Thread.interrupted();
+        assertThat(refusal).matches(BUSY::matches);
     }
 
     private static void storeAndDelete(TestClient client, String path, int size) {
