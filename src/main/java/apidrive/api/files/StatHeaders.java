@@ -2,14 +2,12 @@ package apidrive.api.files;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Optional;
 
 import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
+import apidrive.http.Fields;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Converts between a {@link FileStat} and the header fields of the native API. */
@@ -22,21 +20,14 @@ final class StatHeaders {
 
     /** Throws MALFORMED. */
     static FileStat read(HttpServletRequest request) {
-        return new FileStat(Optional.ofNullable(request.getHeader(MODIFIED_AT)).map(StatHeaders::time),
+        return new FileStat(
+                Optional.ofNullable(request.getHeader(MODIFIED_AT)).map(text -> Fields.time(MODIFIED_AT, text)),
                 Optional.ofNullable(request.getHeader(EXECUTABLE)).map(StatHeaders::isExecutable));
     }
 
     static Map<String, String> fields(FileVersion version) {
         String time = version.modifiedAt().toString();
         return version.isExecutable() ? Map.of(MODIFIED_AT, time, EXECUTABLE, "true") : Map.of(MODIFIED_AT, time);
-    }
-
-    private static Instant time(String value) {
-        try {
-            return OffsetDateTime.parse(value).toInstant();
-        } catch (DateTimeException e) {
-            throw MALFORMED.because(MODIFIED_AT + " must be a time like 2026-03-01T14:30:00Z (RFC 3339)", e);
-        }
     }
 
     private static boolean isExecutable(String value) {
