@@ -32,6 +32,11 @@ public final class FileDocuments {
                 .with("Id", Long.toString(entry.id()));
     }
 
+    /** A file or folder in a list that covers several spaces. */
+    static Document entry(Entry entry, FilePath path) {
+        return entry(entry).with("Space", path.space()).with("Path", path.toString());
+    }
+
     private static Document folder(Entry entry) {
         Document folder = new Document().with("Name", entry.name()).with("Kind", "folder")
                 .with("ModifiedAt", entry.modifiedAt());

@@ -35,7 +35,6 @@ public final class RecentResource {
     }
 
     private static Document describe(RecentFiles.Recent file) {
-        return FileDocuments.entry(file.entry()).with("Space", file.path().space())
-                .with("Path", file.path().toString()).with("ChangedAt", file.changedAt());
+        return FileDocuments.entry(file.entry(), file.path()).with("ChangedAt", file.changedAt());
     }
 }

@@ -46,7 +46,6 @@ public final class SearchResource {
     }
 
     private static Document describe(Search.Match match) {
-        return FileDocuments.entry(match.entry()).with("Space", match.path().space())
-                .with("Path", match.path().toString());
+        return FileDocuments.entry(match.entry(), match.path());
     }
 }
