@@ -63,6 +63,7 @@ class FairConnectorTest {
         try (Socket failing = connect(FAILING); Socket silent = connect(FLOODER); Socket other = connect(OTHER)) {
             assertThat(answer(other, "GET / HTTP/1.0\r\n\r\n")).contains("404");
             assertThat(answer(failing, "")).isEmpty();
+            assertThat(answer(silent, "GET / HTTP/1.0\r\n\r\n")).contains("404");
         }
     }
 
