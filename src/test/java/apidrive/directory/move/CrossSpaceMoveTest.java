@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
+import apidrive.directory.RowsOnly;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;

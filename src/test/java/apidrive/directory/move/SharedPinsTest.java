@@ -19,6 +19,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.FileRows;
+import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.directory.RowsOnly;
 import apidrive.directory.Trash;
 import org.junit.jupiter.api.Test;
 

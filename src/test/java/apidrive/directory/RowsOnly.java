@@ -1,4 +1,4 @@
-package apidrive.directory.move;
+package apidrive.directory;
 
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,16 +18,9 @@ import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.Directory;
-import apidrive.directory.FilePath;
-import apidrive.directory.Listing;
-import apidrive.directory.PrivateContent;
-import apidrive.directory.Spaces;
-import apidrive.directory.Trash;
-import apidrive.directory.TrashCleanupJob;
-import apidrive.directory.VersionDraft;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -76,7 +69,7 @@ public abstract class RowsOnly {
         }
     }
 
-    VersionDraft draft(long size, Optional<String> multipartTag) {
+    protected VersionDraft draft(long size, Optional<String> multipartTag) {
         ObjectDigests digests = new ObjectDigests("0".repeat(40), "%064x".formatted(size), "0".repeat(128));
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
         return new VersionDraft(directory.newPin(),
@@ -114,7 +107,7 @@ public abstract class RowsOnly {
     }
 
     /** Deletes everything in a space for good, also its trash. */
-    void empty(String space) {
+    protected void empty(String space) {
         listing.all(path(space + "/"), ADMINISTRATOR, "", false).toList()
                 .forEach(entry -> trash.add(path(space + "/" + entry.path()), ADMINISTRATOR, NONE));
         trash.items(space, ADMINISTRATOR, 0, PageLimit.ofAnswer(100)).items()
@@ -122,7 +115,7 @@ public abstract class RowsOnly {
         deleteExpiredTrash();
     }
 
-    void deleteExpiredTrash() {
+    protected void deleteExpiredTrash() {
         TrashCleanupJob job = new TrashCleanupJob(runner, WINDOW);
         Duration pause;
         do {
@@ -131,7 +124,7 @@ public abstract class RowsOnly {
     }
 
     /** Setting the quota counts the bytes anew. */
-    void assertExactCounters() {
+    protected void assertExactCounters() {
         String counters = "SELECT concat_ws(' ', name, used, stored) FROM directory.space ORDER BY name";
         List<String> before = database.texts(counters);
         database.texts("SELECT name FROM directory.space WHERE account IS NOT NULL")
