@@ -19,6 +19,7 @@
       <item name="Command line" href="command-line.html"/>
       <item name="WebDAV" href="webdav.html"/>
       <item name="S3" href="s3.html"/>
+      <item name="Object lock" href="s3-object-lock.html"/>
       <item name="Clouds" href="clouds.html"/>
       <item name="Sharing" href="sharing.html"/>
       <item name="Desktop members" href="members.html"/>

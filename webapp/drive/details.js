@@ -11,6 +11,7 @@ import { fileUrl, info, thumbnailUrl, versions } from './api.js';
 import { deleteVersion, restoreVersion, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { saveDecrypted } from './encrypted.js';
+import { lockTerms } from './object-lock.js';
 
 const PICTURE_SIZE = 640; // px
 const SHARES_SHOWN = 3;
@@ -99,16 +100,18 @@ function ownerOf(item, isShared) {
 }
 
 function versionList(file, all) {
-  const buttons = (version) => [
+  const buttons = (version, isLocked) => [
     isEncrypted(file) ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
       : el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
         title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
-    isOwn(file) && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
+    isOwn(file) && !isLocked
+      && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
   return [el('h3', {}, 'Versions'), ...foldedList(all.sort((one, other) => other.Version - one.Version)
     .map((entry, index) => line(timeOf(entry.StoredAt),
-      [entry.ModifiedBy, bytes(entry.Size), index === 0 && 'current'].filter(Boolean).join(' · '),
-      ...index > 0 && may('read', file) ? buttons(entry.Version) : [])), VERSIONS_SHOWN)];
+      [entry.ModifiedBy, bytes(entry.Size), index === 0 && 'current',
+        lockTerms(entry) && `locked ${lockTerms(entry)}`].filter(Boolean).join(' · '),
+      ...index > 0 && may('read', file) ? buttons(entry.Version, lockTerms(entry)) : [])), VERSIONS_SHOWN)];
 }
 
 function about(item) {

@@ -9,6 +9,7 @@ import { may, mayShare } from './account.js';
 import { folderHash, previewHash, trashHash } from './address.js';
 import { thumbnailUrl } from './api.js';
 import { restore, share } from './changes.js';
+import { lockTerms } from './object-lock.js';
 import { order } from './sorting.js';
 
 const THUMBNAIL_SIZE = 96; // px
@@ -67,5 +68,10 @@ function nameCell(item, href) {
   }
   return el('div', { role: 'rowheader', 'data-column': 'name' }, tile,
     el(href ? 'a' : 'span', { class: 'file-name', href, title: item.Name, draggable: 'false',
-      'aria-description': isFolder(item) && 'folder' }, item.Name));
+      'aria-description': isFolder(item) && 'folder' }, item.Name), lockMark(item));
+}
+
+function lockMark(item) {
+  const label = lockTerms(item) && `Locked ${lockTerms(item)}`;
+  return label && el('span', { class: 'lock-mark', role: 'img', title: label, 'aria-label': label }, icon('lock'));
 }

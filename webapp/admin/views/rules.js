@@ -36,6 +36,9 @@ export const rules = {
       }),
       group('PeopleAddStores', 'Clouds and computers', checkbox('stores', policy.PeopleAddStores,
         'People can keep their files in their own clouds and computers', 'Otherwise only administrators add these.')),
+      field('Longest retention of S3 object lock in days', {
+        name: 'retention', type: 'number', min: 1, max: 1e5, required: true, value: policy.MaxRetentionDays,
+      }, 'Not even an administrator can delete a locked file early. A lower number ends no lock that exists.'),
       group('OlderProtocols', 'Clients of older systems', ...OLDER_PROTOCOLS.map(([name, label, hint]) =>
         checkbox(name, policy.OlderProtocols.includes(name), label, hint))),
     ], [submit('Save')], async (values) => {
@@ -44,6 +47,7 @@ export const rules = {
         Registration: 'registration' in values,
         DefaultQuota: values.quota === '' ? null : Math.round(values.quota * GB),
         PeopleAddStores: 'stores' in values,
+        MaxRetentionDays: Number(values.retention),
         OlderProtocols: OLDER_PROTOCOLS.map(([name]) => name).filter((name) => name in values),
       }));
       await reload();

@@ -72,7 +72,7 @@ function showResult(Space, { Path, UndoTo, Skipped }, text, isUndo) {
     currentTarget.disabled = false;
   };
   show([el('b', {}, text), Skipped > 0
-    && el('small', {}, `${plural(Skipped, 'step')} had to be left out, because files changed meanwhile.`)],
+    && el('small', {}, `${plural(Skipped, 'step')} had to be left out, because files are locked or have changed.`)],
   !isUndo && button('Undo', undo, '', 'the rewind'), iconButton('remove', 'Close', 'the result of the rewind', () => {
     hide();
     document.getElementById('main').focus({ preventScroll: true });

@@ -170,12 +170,13 @@ public final class Change {
             addUsed(-Quota.usedBy(connection, target.space(), target.entry()));
         }
         long trash = Sql.first(connection, TRASH_FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
-        EntryRows.move(connection, target.space(), target.entry(), trash,
-                target.entry() + (target.path().isFolder() ? "/" : ""), now);
         String client = TrashGroups.client(caller, isMoved);
         Sql.run(connection, INSERT_TRASH, target.entry(), target.path().toString(), endsAt,
                 caller.ownerId(target.path()), isMoved, client,
                 TrashGroups.find(connection, target.space(), client, now), now, target.space());
+        // Second, because only the item's end tells the trigger that a locked file goes behind a delete marker.
+        EntryRows.move(connection, target.space(), target.entry(), trash,
+                target.entry() + (target.path().isFolder() ? "/" : ""), now);
         rows.add(1, target.path().toString());
         rows.addPlace(target.path());
     }

@@ -16,6 +16,7 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
@@ -31,12 +32,14 @@ import apidrive.directory.right.Right;
  * and adds a row to the log of changes. If several clients change a file at the same time with the precondition that
  * it is unchanged, exactly one of them succeeds. Thread-safe.
  *
- * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, QUOTA_EXCEEDED, SPACE_ENCRYPTED, MALFORMED, and any error
- * from the precondition.
+ * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, OBJECT_LOCKED, QUOTA_EXCEEDED, SPACE_ENCRYPTED, MALFORMED,
+ * and any error from the precondition.
  */
 public final class Directory {
     /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
     private static final Duration TRANSFER_STATEMENT = Duration.ofMinutes(10);
+    /** Applies default retention now: for a large folder, it would take longer than a commit may. */
+    private static final String RUN_DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE";
 
     private final Database database;
     private final Supplier<NodeId> id;
@@ -135,6 +138,7 @@ public final class Directory {
             if (isMove) {
                 source.rights().require(path, Right.CHANGE, Right.DELETE);
                 LockRows.requireRemovable(connection, source.space(), path, caller);
+                LockedVersions.requireMovable(connection, source.space(), source.last());
             }
             FolderRows.requirePathsFit(connection, source.space(), source.last(), path, to);
             return source;
@@ -388,7 +392,7 @@ public final class Directory {
         beforeChange.run();
         String owner = caller.owner().id();
         writeBudget.await(owner);
-        return database.inTransaction(connection -> {
+        return inTransaction(connection -> {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquire(connection, action, path, caller.client());
             Instant now = clock.instant();
@@ -419,7 +423,7 @@ public final class Directory {
         beforeChange.run();
         String owner = caller.owner().id();
         writeBudget.await(owner);
-        database.run(connection -> {
+        inTransaction(connection -> {
             writeBudget.requireShortWait(owner);
             requireAccess(connection, from, to, caller);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
@@ -429,14 +433,19 @@ public final class Directory {
             try {
                 TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
                     work.on(source, target);
-                    return null;
+                    return Sql.run(same, RUN_DEFERRED_TRIGGERS);
                 });
             } finally {
                 writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
             }
             charge(target, to, Action.MOVE);
             charge(source, from, Action.TRASH);
+            return null;
         });
+    }
+
+    private <T> T inTransaction(Database.Work<T> work) {
+        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
     }
 
     /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */

@@ -40,7 +40,7 @@ public final class FileRows {
      */
     public static final String COLUMNS = """
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
-            mtime, executable,
+            mtime, executable, lock_mode, retain_until, legal_hold,
             version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
     /** The {@link #COLUMNS} for lists: no metadata, and no header but Content-Encoding. These can have 40 KB. */
@@ -130,7 +130,8 @@ public final class FileRows {
         FileStat stat = new FileStat(Optional.ofNullable(row.getBigDecimal("mtime")).map(FileStat::ofSeconds),
                 Optional.of(row.getBoolean("executable")));
         return new FileVersion(row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
-                metadata(row.getString("metadata")), stat, Instants.instant(row, "file_stored_at"));
+                metadata(row.getString("metadata")), stat, Instants.instant(row, "file_stored_at"),
+                ObjectLock.of(row));
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row) throws SQLException {

@@ -17,9 +17,10 @@ import apidrive.common.tree.StoredObject;
  * @param encrypted empty in a public space
  * @param metadata  the client's metadata; names are in lower case
  * @param storedAt  when a node wrote the version; conditional requests use this time
+ * @param lock      as it was read; the result of a write lacks the default retention, which the commit adds
  */
 public record FileVersion(int number, UUID content, StoredObject object, Optional<PrivateContent> encrypted,
-        Map<String, String> metadata, FileStat stat, Instant storedAt) {
+        Map<String, String> metadata, FileStat stat, Instant storedAt, ObjectLock lock) {
     /** The client's time of modification; without one, the time of storing. */
     public Instant modifiedAt() {
         return stat.modifiedAt().orElse(storedAt);

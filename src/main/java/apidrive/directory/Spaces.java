@@ -222,10 +222,11 @@ public final class Spaces {
 
     /**
      * Deletes a space. Frees the deleted bytes beyond its quota, because no job can limit them afterwards. Throws
-     * FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
+     * OBJECT_LOCKED, and FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
      */
     public static void delete(Connection connection, String name) throws SQLException {
         SpaceLock.acquire(connection, name, true);
+        LockedVersions.requireNoneIn(connection, name);
         if (Sql.first(connection, ANY_ENTRY, row -> true, name).isPresent()) {
             throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
                     + "delete them first");

@@ -62,6 +62,6 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
     }
 
     public FileVersion version(int number, Instant now) {
-        return new FileVersion(number, content, object, encrypted, metadata, stat, now);
+        return new FileVersion(number, content, object, encrypted, metadata, stat, now, ObjectLock.NONE);
     }
 }

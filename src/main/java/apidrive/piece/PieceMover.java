@@ -51,10 +51,13 @@ public final class PieceMover {
     /**
      * Moves a version of a private file, and returns when all its pieces are stored. The layout overrides the policy
      * of the space from now on. Throws STORE_UNAVAILABLE, QUOTA_EXCEEDED or FILE_NOT_FOUND; the file then stays
-     * where it was.
+     * where it was. A locked version also stays, without an error.
      */
     public void moveNow(String space, FileVersion version, Layout layout) {
         Movable object = tables.sets().object(space, version.content());
+        if (tables.sets().isLocked(object)) {
+            return;
+        }
         if (tables.policies().hasTooManyRetired(object.space())) {
             throw QUOTA_EXCEEDED.because("the stores still keep too many of your deleted files; try again in two "
                     + "days, or ask an administrator for a larger quota");
@@ -107,7 +110,7 @@ public final class PieceMover {
                     return true;
                 }
                 if (!tables.sets().activate(object, set, source.size(), clock.instant())) {
-                    throw STORE_UNAVAILABLE.because("a store failed, or the file was deleted, during the move");
+                    throw STORE_UNAVAILABLE.because("a store failed, or the file was deleted or locked meanwhile");
                 }
                 return false;
             } catch (ProblemException e) {

@@ -62,7 +62,8 @@ final class Propfind {
 
     /** Whether the server computes this property, so that clients cannot set it. */
     static boolean isProtected(Element property) {
-        return PROTECTED.stream().anyMatch(name -> Xml.is(property, name));
+        return PROTECTED.stream().anyMatch(name -> Xml.is(property, name))
+                || RetentionProperties.isProperty(property);
     }
 
     Answer answer() {
@@ -131,7 +132,8 @@ final class Propfind {
         if (Checksums.isProperty(name)) {
             return Optional.of(Checksums.property(version, xml));
         }
-        return StatProperties.value(name, version).map(text -> {
+        Optional<String> value = StatProperties.value(name, version);
+        return value.or(() -> RetentionProperties.value(name, version.lock())).map(text -> {
             Element property = xml.nameOnly(name);
             property.setTextContent(text);
             return property;

@@ -1,6 +1,7 @@
 package apidrive.api.files;
 
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -52,7 +53,9 @@ public final class FileDocuments {
                 .with("ETag", tag(version)).with("Version", version.number())
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());
         version.object().label().contentEncoding().ifPresent(encoding -> file.with("ContentEncoding", encoding));
-        return file;
+        version.lock().retention().ifPresent(retention -> file.with("RetainUntil", retention.until())
+                .with("RetentionMode", retention.mode().name().toLowerCase(Locale.ROOT)));
+        return version.lock().hasLegalHold() ? file.with("HasLegalHold", true) : file;
     }
 
     /** A version with its metadata and digests. */

@@ -60,6 +60,15 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
                 name() + " was stored with Content-Encoding: " + encoding + "; its bytes are not decoded"));
     }
 
+    /** Returns a note to put behind the name if S3's object lock protects the file; otherwise an empty text. */
+    String lockNote() {
+        if (document.get("HasLegalHold", Boolean.class).orElse(false)) {
+            return "  (locked by a legal hold)";
+        }
+        return document.text("RetainUntil").map(Instant::parse).filter(Instant.now()::isBefore)
+                .map(until -> "  (locked until " + until + ")").orElse("");
+    }
+
     /** The headers that make a request fail if the file has other bytes by now. */
     public Map<String, String> ifUnchanged() {
         return Map.of("If-Match", '"' + storedSha256() + '"');

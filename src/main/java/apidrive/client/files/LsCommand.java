@@ -60,7 +60,7 @@ public final class LsCommand extends Subcommand {
             String size = isExact ? Long.toString(file.size()) : Progress.bytes(file.size());
             out.printf(ROW, file.isFolder() ? "" : size,
                     file.modifiedAt().map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString()).orElse(""),
-                    Table.printable(file.name()) + (file.isFolder() ? "/" : ""));
+                    Table.printable(file.name()) + (file.isFolder() ? "/" : file.lockNote()));
         }
     }
 }

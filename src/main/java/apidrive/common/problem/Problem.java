@@ -13,10 +13,14 @@ public enum Problem {
     MALFORMED(400, "Malformed request"),
     MALFORMED_POLICY(400, "The bucket policy is malformed or not supported"),
     ACLS_DISABLED(400, "The bucket does not allow ACLs"),
+    NO_OBJECT_LOCK(400, "The bucket has no object lock"),
+    INVALID_RETENTION(400, "Invalid retention period"),
     UNAUTHENTICATED(401, "Sign in first"),
     FORBIDDEN(403, "Not allowed"),
     /** The request would store plain text in an encrypted space, or needs a feature that such a space lacks. */
     SPACE_ENCRYPTED(403, "The space is encrypted"),
+    /** A version has a retention or a legal hold. Unlike after FILE_LOCKED, a retry soon will not help. */
+    OBJECT_LOCKED(403, "Protected by object lock"),
     FOREIGN_NETWORK(403, "Different network"),
     PARTITION_MISMATCH(403, "Different number of partitions"),
     /** The call is not signed by its sender, or not with the shared key of its closed network. */
@@ -51,6 +55,7 @@ public enum Problem {
     REWIND_RUNNING(409, "Another rewind of this space has not finished"),
     KEY_CONFLICT(409, "The request does not fit the stored keys"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
+    BUCKET_STATE(409, "Object lock needs versioning"),
     TOO_FEW_STORES(409, "Too few stores for this storage policy"),
     /** Only for WebDAV; the other protocols create missing folders. */
     PARENT_NOT_FOUND(409, "The parent folder does not exist"),

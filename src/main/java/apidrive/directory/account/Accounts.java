@@ -244,8 +244,8 @@ public final class Accounts {
     }
 
     /**
-     * Deletes an account or group. Throws NOT_FOUND, FOLDER_NOT_EMPTY if its space or trash contains anything, and
-     * KEY_CONFLICT if it has the last key of a group's encrypted files.
+     * Deletes an account or group. Throws NOT_FOUND, OBJECT_LOCKED, FOLDER_NOT_EMPTY if its space or trash contains
+     * anything, and KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
         new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {

@@ -42,6 +42,8 @@ public final class Dump {
               FROM directory.identity""";
     private static final String UNPROTECT_AUDIT = "ALTER TABLE directory.audit DISABLE TRIGGER audit_is_append_only";
     private static final String PROTECT_AUDIT = "ALTER TABLE directory.audit ENABLE TRIGGER audit_is_append_only";
+    /** Loading a version is no write, and must not give it the default retention of its bucket. */
+    private static final String MARK_LOADING = "SET LOCAL apidrive.loading_dump = on";
     private static final String MARK_BEHIND = "UPDATE directory.identity SET is_behind = true";
 
     /**
@@ -105,6 +107,7 @@ public final class Dump {
             Sql.run(connection, Stream.concat(tables.stream(), DirectoryTables.emptiedByLoad(connection).stream())
                     .map(DirectoryTables::qualified).collect(joining(", ", "TRUNCATE ", "")));
             Sql.run(connection, PROTECT_AUDIT);
+            Sql.run(connection, MARK_LOADING);
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 copy(connection).copyIn("COPY " + qualified(entry.getName()) + " FROM STDIN", zip);
             }

@@ -110,8 +110,12 @@ public final class History {
         if (FilePath.isPublic(space)) {
             return true;
         }
-        boolean isOwner = Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isPresent();
-        return isOwner ? caller.credential().isEmpty() : caller.isAdministrator();
+        return isOwner(connection, space, caller) ? caller.credential().isEmpty() : caller.isAdministrator();
+    }
+
+    /** Whether the space belongs to the caller's account or to one of its groups; false for a limited credential. */
+    public static boolean isOwner(Connection connection, String space, Caller caller) throws SQLException {
+        return Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isPresent();
     }
 
     /** Throws FORBIDDEN unless the caller {@linkplain #mayRemove may remove history}. */

@@ -39,7 +39,10 @@ final class MovedRows {
                 SELECT %1$d + octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
                        + pg_column_size(s3_tags) FROM versions) AS added (bytes)"""
             .formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES);
-    /** One statement, because the versions depend on the entries as they were. */
+    /**
+     * One statement, because the versions depend on the entries as they were. Object lock does not go along: only the
+     * owner of the target may turn it on there.
+     */
     private static final String WRITE = WITH_VERSIONS + """
             , written AS (
                 INSERT INTO directory.entry AS back (space, entry, parent, key, version, stored_at, created_at,
@@ -51,7 +54,8 @@ final class MovedRows {
                     ON CONFLICT (entry, space) DO UPDATE
                    SET (parent, key, version, stored_at, attributes, is_explicit, versioning) = (
                         excluded.parent, excluded.key, excluded.version, excluded.stored_at, excluded.attributes,
-                        excluded.is_explicit, excluded.versioning),
+                        excluded.is_explicit,
+                           CASE WHEN back.has_object_lock THEN 'ENABLED' ELSE excluded.versioning END),
                        moved_at = GREATEST(back.moved_at, excluded.moved_at)),
             properties AS (
                 INSERT INTO directory.dead_properties (space, entry, properties)

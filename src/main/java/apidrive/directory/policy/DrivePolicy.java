@@ -18,16 +18,20 @@ import java.util.Optional;
  * @param defaultQuota       the quota of new accounts in bytes; empty for none
  * @param mayPeopleAddStores whether accounts that are not administrators can add clouds and desktop members
  * @param allowsPublicBuckets whether S3's policies and ACLs can allow anything to everybody, or to all accounts
+ * @param maxRetentionDays   the longest retention of object lock that a client can set, 1 to 100,000 days
  */
 public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
         boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores,
-        boolean allowsPublicBuckets) {
+        boolean allowsPublicBuckets, int maxRetentionDays) {
+    private static final int DEFAULT_RETENTION_DAYS = 365;
+    private static final int MAX_DAYS = 100_000;  // far beyond any law, and within the years that clients can read
+
     /** The policy of a new drive. */
     public static final DrivePolicy OPEN = new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS,
-            false, Optional.empty(), false, true);
+            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS);
     /** What a node assumes until it has learned the policy of the drive that it joins. */
-    public static final DrivePolicy PRIVATE =
-            new DrivePolicy(true, PublicAccess.NONE, List.of(), false, Optional.empty(), false, false);
+    public static final DrivePolicy PRIVATE = new DrivePolicy(true, PublicAccess.NONE, List.of(), false,
+            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS);
 
     public static final String PUBLIC_ACCESS = "PublicAccess";
     public static final String OLDER_PROTOCOLS = "OlderProtocols";
@@ -35,6 +39,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public static final String DEFAULT_QUOTA = "DefaultQuota";
     public static final String PEOPLE_ADD_STORES = "PeopleAddStores";
     public static final String PUBLIC_BUCKETS = "PublicBuckets";
+    public static final String MAX_RETENTION_DAYS = "MaxRetentionDays";
     private static final String IS_CLAIMED = "IsClaimed";
 
     public DrivePolicy {
@@ -60,7 +65,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
         return new Document().with(IS_CLAIMED, isClaimed).with(PUBLIC_ACCESS, publicAccess.text())
                 .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
                 .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
-                .with(PUBLIC_BUCKETS, allowsPublicBuckets);
+                .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays);
     }
 
     /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
@@ -72,7 +77,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 flag(changes, REGISTRATION).orElse(isRegistrationOpen),
                 hasQuota ? changes.get(DEFAULT_QUOTA).map(DrivePolicy::bytes) : defaultQuota,
                 flag(changes, PEOPLE_ADD_STORES).orElse(mayPeopleAddStores),
-                flag(changes, PUBLIC_BUCKETS).orElse(allowsPublicBuckets));
+                flag(changes, PUBLIC_BUCKETS).orElse(allowsPublicBuckets),
+                changes.get(MAX_RETENTION_DAYS).map(DrivePolicy::days).orElse(maxRetentionDays));
     }
 
     /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
@@ -81,7 +87,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
                 olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
                 isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores,
-                allowsPublicBuckets);
+                allowsPublicBuckets, maxRetentionDays);
     }
 
     private static Optional<Boolean> flag(Document changes, String member) {
@@ -101,6 +107,14 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
         }
         throw MALFORMED.because(
                 OLDER_PROTOCOLS + " must be a list with any of " + String.join(", ", ProtocolName.OLDER_SYSTEMS));
+    }
+
+    private static int days(Object value) {
+        long days = value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : 0;
+        if (days < 1 || days > MAX_DAYS) {
+            throw MALFORMED.because(MAX_RETENTION_DAYS + " must be a whole number from 1 to " + MAX_DAYS);
+        }
+        return (int) days;
     }
 
     private static long bytes(Object value) {

@@ -25,8 +25,8 @@ import apidrive.directory.rewind.BatchRows.Row;
 
 /**
  * Runs the next steps of a rewind, in one transaction with the exclusive lock of the space. Clients may have changed
- * anything since the plan was made, so each step is checked again. One that is no longer possible is skipped, and
- * never makes the batch fail.
+ * anything since the plan was made, so each step is checked again. One that is no longer possible, or that object
+ * lock forbids, is skipped, and never makes the batch fail.
  */
 final class Batch {
     private static final int STEPS = 1_000;  // other writers wait a fraction of a second
@@ -78,9 +78,11 @@ final class Batch {
     /** An entry that a client has deleted or moved away meanwhile needs no step. */
     private int trash(List<Step> steps) throws SQLException {
         Map<Long, Row> found = rows.read(steps);
-        rows.moveToTrash(steps.stream().filter(step -> found.containsKey(step.entry())
-                && found.get(step.entry()).parent() == step.parent()).map(step -> found.get(step.entry())).toList());
-        return steps.size();
+        List<Row> present = steps.stream().filter(step -> found.containsKey(step.entry())
+                && found.get(step.entry()).parent() == step.parent()).map(step -> found.get(step.entry())).toList();
+        Set<Long> locked = rows.locked(present);
+        rows.moveToTrash(present.stream().filter(row -> !locked.contains(row.entry())).toList());
+        return steps.size() - locked.size();
     }
 
     private int revert(List<Step> steps) throws SQLException {
@@ -93,10 +95,11 @@ final class Batch {
      * An entry that has the name of another goes to the trash. If it has a step too, as when two files have swapped
      * their names, that takes it out again. So no entry ever has a temporary name.
      */
-    private int move(List<Step> steps) throws SQLException {
+    private int move(List<Step> planned) throws SQLException {
+        Map<Long, Row> holders = rows.holders(planned);
+        List<Step> steps = withoutLocked(planned, holders);
         Map<Long, Row> found = rows.read(steps);
         Map<Long, Location> targets = rows.locate(steps.stream().map(Step::parent).toList());
-        Map<Long, Row> holders = rows.holders(steps);
         Set<Long> moving = new HashSet<>(found.keySet());
         holders.values().forEach(holder -> moving.add(holder.entry()));
         Set<List<Object>> places = new HashSet<>();
@@ -117,6 +120,15 @@ final class Batch {
                 .map(step -> holders.get(step.entry())).toList());
         rows.move(possible, holders.isEmpty() ? found : rows.read(possible), targets);
         return possible.size();
+    }
+
+    /** Leaves out the steps that would move a locked version, or take its place. */
+    private List<Step> withoutLocked(List<Step> steps, Map<Long, Row> holders) throws SQLException {
+        Set<Long> locked = rows.lockedAgainst(steps);
+        Set<Long> staying = rows.locked(holders.values());
+        return steps.stream().filter(step -> !locked.contains(step.entry()))
+                .filter(step -> !holders.containsKey(step.entry())
+                        || !staying.contains(holders.get(step.entry()).entry())).toList();
     }
 
     /** Whether all paths in a folder stay within their limits. The plan has checked only those of the earlier tree. */

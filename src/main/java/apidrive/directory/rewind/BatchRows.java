@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 import apidrive.common.sql.Sql;
@@ -37,6 +38,17 @@ final class BatchRows {
     private static final String BY_NUMBER = READ.formatted("entry = step.entry");
     private static final String BY_PLACE =
             READ.formatted("parent = step.parent AND key = step.key COLLATE \"C\" AND entry <> step.entry");
+    /** The entries that object lock keeps from these places. A file behind a delete marker may return to its key. */
+    private static final String LOCKED = """
+            SELECT step.entry
+              FROM (SELECT ?::integer) AS given (space),
+                   unnest(?::bigint[], ?::bigint[], ?::text[]) AS step (entry, parent, key),
+                   LATERAL (SELECT * FROM directory.lockable_key(space, step.entry) OFFSET 0) AS present
+             WHERE directory.uses_object_lock(space)
+               AND CASE WHEN NOT EXISTS (SELECT FROM directory.lockable_key(space, step.parent) AS folder
+                                          WHERE folder.bucket = present.bucket
+                                            AND folder.key || step.key = present.key)
+                        THEN directory.lock_refusal(space, step.entry) IS NOT NULL END""";
     /** A null parent is the trash. WebDAV locks end, as they do when a client moves a file. */
     private static final String MOVE = """
             WITH leaving AS (
@@ -134,6 +146,21 @@ final class BatchRows {
     /** Returns the other entries that have the places to which the steps move, by the steps' entry numbers. */
     Map<Long, Row> holders(List<Step> steps) throws SQLException {
         return read(BY_PLACE, steps);
+    }
+
+    /** Returns the numbers of the entries that object lock keeps from the places of their steps. */
+    Set<Long> lockedAgainst(List<Step> steps) throws SQLException {
+        return locked(array("bigint", steps, Step::entry), array("bigint", steps, Step::parent),
+                array("text", steps, Step::key));
+    }
+
+    /** Returns the numbers of the entries that object lock keeps out of the trash. */
+    Set<Long> locked(Collection<Row> rows) throws SQLException {
+        return locked(array("bigint", rows, Row::entry), null, null);
+    }
+
+    private Set<Long> locked(Array entries, Array parents, Array keys) throws SQLException {
+        return Set.copyOf(Sql.rows(connection, LOCKED, row -> row.getLong(1), top.space(), entries, parents, keys));
     }
 
     Map<Long, Location> locate(List<Long> folders) throws SQLException {

@@ -19,7 +19,7 @@ import apidrive.directory.right.Caller;
  * @param newPath of the folder afterwards; differs if it was renamed or moved since {@code moment}
  * @param starter stands for the client that began it, as the author of its changes
  * @param steps   one for each entry that moves, and one for each file that gets an earlier content
- * @param skipped those of the steps that are done which other changes have made impossible
+ * @param skipped those of the steps that are done which other changes or object lock have made impossible
  */
 public record Rewind(FilePath path, FilePath newPath, Instant moment, Instant startedAt, Caller starter, int steps,
         int done, int skipped) {

@@ -1,7 +1,9 @@
 package apidrive.directory.s3;
 
+import static apidrive.common.problem.Problem.BUCKET_STATE;
 import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,6 +16,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
+import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.EntryRows;
@@ -71,23 +74,52 @@ public final class Buckets {
             return false;
         }
         FilePath path = Bucket.path(space, name);
-        return directory.change(Action.CREATE, path, caller, change -> {
-            boolean isNew = Directory.createFolder(change, path);
+        return directory.change(Action.CREATE, path, caller, change -> create(change, path));
+    }
+
+    /**
+     * Creates a bucket with versioning and object lock; returns whether it is new. Only for the owner, and not for
+     * limited keys. Throws BUCKET_STATE if the bucket exists without object lock.
+     */
+    public boolean createWithObjectLock(String space, String name, Caller caller) {
+        FilePath path = Bucket.path(space, name);
+        return directory.change(Action.CONFIGURE, path, caller, change -> {
+            LockRights.requireUnlimitedOwner(change.connection(), space, caller);
+            boolean isNew = create(change, path);
+            Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             if (isNew) {
-                PathLookup.Found created = change.folder(path);
-                Sql.run(change.connection(), SET_FROM_S3, created.space(), created.last());
+                BucketLocks.set(change, path, bucket, Optional.empty());
+            } else if (BucketLocks.find(change.connection(), bucket).isEmpty()) {
+                throw BUCKET_STATE.because("the bucket exists without object lock; enable versioning, and then turn "
+                        + "object lock on");
             }
             return isNew;
         });
     }
 
-    /** Enables or suspends versioning, after all running changes of the space have ended. Not for limited keys. */
+    /** Returns false if the bucket exists. */
+    private static boolean create(Change change, FilePath path) throws SQLException {
+        if (!Directory.createFolder(change, path)) {
+            return false;
+        }
+        PathLookup.Found created = change.folder(path);
+        Sql.run(change.connection(), SET_FROM_S3, created.space(), created.last());
+        return true;
+    }
+
+    /**
+     * Enables or suspends versioning, after all running changes of the space have ended. Not for limited keys. Throws
+     * BUCKET_STATE for a suspension in a bucket with object lock.
+     */
     public void setVersioning(String space, String name, Caller caller, boolean isEnabled) {
         caller.limit().requireNone();
         FilePath path = Bucket.path(space, name);
         Bucket.Versioning versioning = isEnabled ? Bucket.Versioning.ENABLED : Bucket.Versioning.SUSPENDED;
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
+            if (!isEnabled && BucketLocks.find(change.connection(), bucket).isPresent()) {
+                throw BUCKET_STATE.because("versioning cannot be suspended in a bucket with object lock");
+            }
             if (bucket.versioning() != versioning) {
                 Sql.run(change.connection(), SET_VERSIONING, versioning.name(), bucket.space(), bucket.entry());
                 change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));

@@ -54,10 +54,16 @@ public final class KeyDeletions {
     /**
      * A key or version to delete.
      *
-     * @param condition gets the version or delete marker, and throws to prevent the deletion. If there is neither, a
-     *                  deletion with a condition does nothing
+     * @param condition          gets the version or delete marker, and throws to prevent the deletion. If there is
+     *                           neither, a deletion with a condition does nothing
+     * @param bypassesGovernance whether a version is deleted in spite of a retention in governance mode
      */
-    public record Deletion(ObjectKey key, Optional<String> versionId, Optional<Consumer<KeyVersion>> condition) {
+    public record Deletion(ObjectKey key, Optional<String> versionId, Optional<Consumer<KeyVersion>> condition,
+            boolean bypassesGovernance) {
+
+        public Deletion(ObjectKey key, Optional<String> versionId, Optional<Consumer<KeyVersion>> condition) {
+            this(key, versionId, condition, false);
+        }
     }
 
     private final Directory directory;
@@ -107,6 +113,9 @@ public final class KeyDeletions {
             new VersionRetirement(change, history.bucket(), found.path(), found.last())
                     .deleteFile(item.get().stored().orElseThrow().number());
         } else {
+            if (deletion.bypassesGovernance() && item.get().stored().isPresent()) {
+                VersionLocks.removeGovernance(change, key, item.get());
+            }
             deleteVersion(change, key, history, item.get());
         }
         change.rows().addDeletion(found.path());

@@ -32,6 +32,15 @@ public record PieceSet(int space, UUID id, Layout layout) {
                 .formatted(alias);
     }
 
+    /** Returns the condition that a version with the {@code space} and {@code content} of {@code alias} is locked. */
+    static String isLocked(String alias) {
+        return """
+                (directory.uses_object_lock(%1$s.space) AND EXISTS (
+                    SELECT FROM directory.version
+                     WHERE (version.space, version.content) = (%1$s.space, %1$s.content)
+                       AND directory.is_locked(retain_until, legal_hold) OFFSET 0))""".formatted(alias);
+    }
+
     /** Reads {@link #COLUMNS} from the first five columns. */
     static PieceSet read(ResultSet row) throws SQLException {
         return new PieceSet(row.getInt("space"), row.getObject("piece_set", UUID.class), layout(row));

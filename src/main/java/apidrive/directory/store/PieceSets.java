@@ -65,6 +65,12 @@ public final class PieceSets {
     private static final String IS_FIXED = """
             SELECT FROM directory.piece_set WHERE space = ? AND pin = ? AND state = 'active' AND is_fixed AND NOT %s"""
             .formatted(PieceSet.isInSuspendedStore("piece_set"));
+    private static final String IS_LOCKED = """
+            SELECT FROM directory.content WHERE space = ? AND content = ? AND %s"""
+            .formatted(PieceSet.isLocked("content"));
+    private static final String ACTIVE_LAYOUT = """
+            SELECT location, data_pieces, parity_pieces FROM directory.piece_set
+             WHERE space = ? AND pin = ? AND state = 'active'""";
     private static final String POSTPONE = """
             UPDATE directory.piece_set SET due_at = ?, error = ?
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
@@ -124,6 +130,11 @@ public final class PieceSets {
                 row.getBytes(2))), content, space).orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
     }
 
+    /** Whether a version with this object is locked, so that no client chooses its layout. */
+    public boolean isLocked(Movable object) {
+        return database.inTransactionByIndex(connection -> isLocked(connection, object));
+    }
+
     /** Returns the set that serves the reads of this object of a content; empty if the object is in chunks. */
     public Optional<Active> active(String space, UUID content, Digest root) {
         return database.first(ACTIVE + SPACE_BY_NAME, PieceSets::active, content, root.bytes(), space);
@@ -154,7 +165,8 @@ public final class PieceSets {
      */
     public Optional<PieceSet> claim(Movable object, Layout layout, boolean isFixed, Instant now) {
         return database.inTransactionByIndex(connection -> {
-            if (!lock(connection, object) || !isFixed && isFixed(connection, object)) {
+            if (!lock(connection, object)
+                    || !isFixed && isFixed(connection, object) && !isLocked(connection, object)) {
                 return Optional.empty();
             }
             String location = layout.location().text();
@@ -187,12 +199,13 @@ public final class PieceSets {
 
     /**
      * Makes a written set the active one of its object, and retires the previous one. Returns false and changes
-     * nothing if the content is deleted, the set was given up, or one of its pieces is unavailable.
+     * nothing if the content is deleted, the set was given up, one of its pieces is unavailable, or a version was
+     * locked meanwhile.
      */
     public boolean activate(Movable object, PieceSet set, long size, Instant now) {
         return database.inTransactionByIndex(connection -> {
             if (!lock(connection, object) || !extendClaim(connection, set, now)
-                    || completeStripes(connection, set) != set.stripes(size)) {
+                    || completeStripes(connection, set) != set.stripes(size) || !lockAllows(connection, object, set)) {
                 return false;
             }
             Instant windowEnd = now.plus(restoreWindow);
@@ -235,6 +248,15 @@ public final class PieceSets {
 
     private static boolean lock(Connection connection, Movable object) throws SQLException {
         return Sql.first(connection, LOCK_CONTENT, row -> true, object.space(), object.content()).isPresent();
+    }
+
+    private static boolean isLocked(Connection connection, Movable object) throws SQLException {
+        return Sql.first(connection, IS_LOCKED, row -> true, object.space(), object.content()).isPresent();
+    }
+
+    private static boolean lockAllows(Connection connection, Movable object, PieceSet set) throws SQLException {
+        return !isLocked(connection, object) || Optional.of(set.layout()).equals(StoragePolicy.targetIfLocked(
+                Sql.first(connection, ACTIVE_LAYOUT, PieceSet::layout, object.space(), object.pin())));
     }
 
     private static boolean isFixed(Connection connection, Movable object) throws SQLException {

@@ -29,6 +29,9 @@ public final class StoragePolicies {
              UNION
             SELECT space FROM directory.piece_set WHERE is_moved_in AND state = 'active'
              UNION
+            SELECT space FROM directory.entry
+             WHERE has_object_lock AND EXISTS (SELECT FROM directory.piece_set WHERE space = entry.space)
+             UNION
             SELECT space.space FROM directory.store JOIN directory.space ON space.space = store.space
              WHERE is_suspended
              UNION
@@ -56,10 +59,10 @@ public final class StoragePolicies {
                   WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)
                  ORDER BY pin LIMIT ?)
             SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed, is_moved_in,
-                   location, data_pieces, parity_pieces, %s AS is_suspended
+                   location, data_pieces, parity_pieces, %s AS is_suspended, %s AS is_locked
               FROM page LEFT JOIN directory.piece_set
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
-             ORDER BY page.pin""".formatted(PieceSet.isInSuspendedStore("piece_set"));
+             ORDER BY page.pin""".formatted(PieceSet.isInSuspendedStore("piece_set"), PieceSet.isLocked("page"));
 
     /** A tiny piece takes 2 KiB for its rows, and a quota below 16 MB counts as 16 MB. */
     private static final String HAS_TOO_MANY_RETIRED = """
@@ -133,7 +136,7 @@ public final class StoragePolicies {
 
     /**
      * Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. While
-     * the space {@linkplain #hasTooManyRetired has too many retired pieces}, only those in a suspended store move.
+     * the space {@linkplain #hasTooManyRetired has too many retired pieces}, only suspended and locked ones move.
      */
     public List<Candidate> candidates(int space, StoragePolicy policy, UUID after, int limit, Instant now) {
         List<Candidate> page = page(space, after, limit, row -> candidate(row, space, Optional.of(policy), now));
@@ -167,14 +170,17 @@ public final class StoragePolicies {
             throws SQLException {
         Movable object = new Movable(space, row.getObject("content", UUID.class), row.getObject("pin", UUID.class),
                 Digest.ofBytes(row.getBytes("root")));
+        Optional<Layout> current = row.getString("location") == null ? Optional.empty()
+                : Optional.of(PieceSet.layout(row));
+        if (row.getBoolean("is_locked")) {
+            return new Candidate(object, StoragePolicy.targetIfLocked(current));
+        }
         if (row.getBoolean("is_suspended")) {
             return new Candidate(object, Optional.of(StoragePolicy.DEFAULT.layout()));
         }
         if (row.getBoolean("is_fixed") || policy.isEmpty()) {
             return new Candidate(object, Optional.empty());
         }
-        Optional<Layout> current = row.getString("location") == null ? Optional.empty()
-                : Optional.of(PieceSet.layout(row));
         if (row.getBoolean("is_moved_in") && current.orElseThrow().location() != Location.SERVERS) {
             // The layout may be right, but the stores may belong to the other space.
             return new Candidate(object, Optional.of(policy.get().layoutFor(row.getLong("size"))));

@@ -39,6 +39,18 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
         return isDue && !target.isCopiesOnServers() ? Optional.of(target) : Optional.empty();
     }
 
+    /**
+     * Returns the layout that a content with a locked version should move to, whatever the policy is. Such a content
+     * only leaves pieces that a user can destroy, or that survive fewer losses than the default.
+     *
+     * @param current empty while the content is in chunks
+     */
+    static Optional<Layout> targetIfLocked(Optional<Layout> current) {
+        int minParity = DEFAULT.layout().parity();
+        return current.filter(layout -> layout.location() != Location.SERVERS || layout.parity() < minParity)
+                .map(layout -> new Layout(Location.SERVERS, 1, Math.max(minParity, layout.parity())));
+    }
+
     Layout layoutFor(long size) {
         return size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
     }

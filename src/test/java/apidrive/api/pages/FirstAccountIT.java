@@ -63,12 +63,14 @@ class FirstAccountIT {
             browser.open(node.uri("/admin/#rules"));
             browser.clickOn("[name=access][value=write]");
             browser.type("sos", Keys.SPACE);
+            browser.type("retention", Keys.chord(Keys.CONTROL, "a"), "30");
             browser.type("quota", "2.5", Keys.ENTER);
 
             browser.awaitText("The rules are saved.");
             browser.assertFitsAndIsAccessible("rules");
             stranger.post("/blob/greeting", "hello").is(200);
             assertThat(admin.get(POLICY).document().number("DefaultQuota")).hasValue(2_500_000_000L);
+            assertThat(admin.get(POLICY).document().number("MaxRetentionDays")).hasValue(30);
         }
     }
 

@@ -46,6 +46,7 @@ public final class PolicyResource {
     /** Returns the document. Throws MALFORMED if it has a member that administrators do not choose. */
     static Document changes(Document body) {
         return new Fields(body).only(DrivePolicy.PUBLIC_ACCESS, DrivePolicy.OLDER_PROTOCOLS, DrivePolicy.REGISTRATION,
-                DrivePolicy.DEFAULT_QUOTA, DrivePolicy.PEOPLE_ADD_STORES, DrivePolicy.PUBLIC_BUCKETS).document();
+                DrivePolicy.DEFAULT_QUOTA, DrivePolicy.PEOPLE_ADD_STORES, DrivePolicy.PUBLIC_BUCKETS,
+                DrivePolicy.MAX_RETENTION_DAYS).document();
     }
 }

@@ -83,7 +83,7 @@ public final class RewindCommand extends Subcommand {
         out().flush();
         long skipped = number(awaitEnd(files, folder, started), "Skipped");
         if (skipped > 0) {
-            note(skipped + " steps were skipped, because other changes got in the way; to try them again, run "
+            note(skipped + " steps were skipped, because files are locked or have changed; to try them again, run "
                     + command(folder, moment.toString()));
             return ExitCode.INCOMPLETE;
         }

@@ -1,0 +1,31 @@
+package apidrive.api.dav;
+
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+import apidrive.directory.ObjectLock;
+import org.w3c.dom.Element;
+
+/** The properties that show the {@link ObjectLock} of a file. Only S3 clients can change it. */
+final class RetentionProperties {
+    private static final Map<String, Function<ObjectLock, Optional<String>>> BY_NAME = Map.of(
+            "{urn:apidrive}retain-until", lock -> lock.retainUntil().map(Instant::toString),
+            "{urn:apidrive}retention-mode", lock -> lock.retention()
+                    .map(retention -> retention.mode().name().toLowerCase(Locale.ROOT)),
+            "{urn:apidrive}legal-hold", lock -> Optional.of("true").filter(text -> lock.hasLegalHold()));
+
+    private RetentionProperties() {
+    }
+
+    static boolean isProperty(Element property) {
+        return BY_NAME.containsKey(Xml.name(property));
+    }
+
+    /** Returns the text of a property that a PROPFIND names; empty if it is another one, or has no value. */
+    static Optional<String> value(Element property, ObjectLock lock) {
+        return Optional.ofNullable(BY_NAME.get(Xml.name(property))).flatMap(value -> value.apply(lock));
+    }
+}
