@@ -452,6 +452,7 @@ CREATE TABLE directory.change (
     old_path    text,
     old_folders bigint[],
     detail      text,
+    objects     text,
     files       bigint      NOT NULL DEFAULT 0,
     PRIMARY KEY (space, position, number)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02);
@@ -482,12 +483,16 @@ COMMENT ON COLUMN directory.change.old_path IS 'Path of the source of a move or 
 COMMENT ON COLUMN directory.change.old_folders IS 'Numbers of the folders above the source';
 COMMENT ON COLUMN directory.change.detail IS
     'The recipient and rights of a share, the name of a tag, the version that was read, or "another space"; null: none';
+COMMENT ON COLUMN directory.change.objects IS
+    'For webhooks, a JSON array with [path below this one, S3 version id, size, ETag, is delete marker] for each file; '
+    '[[null]]: too many files; null: no file was created or removed, or no webhook watches the path';
 COMMENT ON COLUMN directory.change.files IS
     'Files whose place or content has changed: 1 for a file, or those in a folder; set when the row is folded';
 
 -- A deletion does not count its folders, so that it frees more than it adds.
 CREATE FUNCTION directory.text_bytes(directory.change) RETURNS integer LANGUAGE sql IMMUTABLE AS $$
     SELECT octet_length($1.path) + COALESCE(octet_length($1.old_path), 0) + COALESCE(octet_length($1.detail), 0)
+         + COALESCE(octet_length($1.objects), 0)
          + CASE WHEN $1.action IN ('trash', 'delete', 'purge', 'prune') THEN 0
                 ELSE 8 * cardinality($1.folders || $1.old_folders) END
 $$;

@@ -3,7 +3,7 @@
 CREATE TABLE directory.origin (
     number          bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     kind            text        NOT NULL CHECK (kind IN ('share', 'store', 'storage-policy', 'settings', 'application',
-        'email', 'token', 'encryption-key', 'account', 'administrator', 'member', 'join-token')),
+        'email', 'token', 'encryption-key', 'account', 'administrator', 'member', 'join-token', 'webhook')),
     target          uuid        NOT NULL,
     space           integer     REFERENCES directory.space ON DELETE CASCADE,
     account         uuid        REFERENCES directory.account ON DELETE SET NULL,
@@ -22,6 +22,7 @@ CREATE TABLE directory.origin (
         REFERENCES directory.application ON DELETE CASCADE,
     token           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'token' THEN target END) STORED
         REFERENCES directory.credential ON DELETE CASCADE,
+    webhook         uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'webhook' THEN target END) STORED,
     person          uuid        GENERATED ALWAYS AS (
         CASE WHEN kind IN ('email', 'encryption-key', 'account', 'administrator', 'member') THEN target END) STORED
         REFERENCES directory.account ON DELETE CASCADE,
@@ -37,6 +38,7 @@ CREATE INDEX origin_by_share ON directory.origin (space, share);
 CREATE INDEX origin_by_store ON directory.origin (store) WHERE store IS NOT NULL;
 CREATE INDEX origin_by_application ON directory.origin (application) WHERE application IS NOT NULL;
 CREATE INDEX origin_by_token ON directory.origin (token) WHERE token IS NOT NULL;
+CREATE INDEX origin_by_webhook ON directory.origin (webhook) WHERE webhook IS NOT NULL;
 CREATE INDEX origin_by_person ON directory.origin (person) WHERE person IS NOT NULL;
 
 COMMENT ON TABLE directory.origin IS
@@ -62,4 +64,5 @@ COMMENT ON COLUMN directory.origin.share IS 'The target, if it is a share';
 COMMENT ON COLUMN directory.origin.store IS 'The target, if it is a store';
 COMMENT ON COLUMN directory.origin.application IS 'The target, if it is an application';
 COMMENT ON COLUMN directory.origin.token IS 'The target, if it is a token or link that an administrator created';
+COMMENT ON COLUMN directory.origin.webhook IS 'The target, if it is a webhook';
 COMMENT ON COLUMN directory.origin.person IS 'The target, if it is an account';

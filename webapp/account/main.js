@@ -12,8 +12,9 @@ import { apps } from './views/apps.js';
 import { review } from './views/review.js';
 import { security } from './views/security.js';
 import { storage } from './views/storage.js';
+import { webhooks } from './views/webhooks.js';
 
-const VIEWS = new Map(Object.entries({ storage, apps, security, review }));
+const VIEWS = new Map(Object.entries({ storage, apps, webhooks, security, review }));
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*)?$/i; // the only allowed redirect targets after a sign-in
 const byId = (id) => document.getElementById(id);
 

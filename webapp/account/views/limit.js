@@ -44,12 +44,15 @@ export const limitOf = ({ space, folder = '', access }) =>
 
 /** Says what a credential of the list may do, and where. */
 export function describeLimit({ Access, Space, Path }, account) {
-  const where = Space === null ? 'all files' : [titleOf(Space, account), ...Path.split('/').slice(0, -1)].join(' › ');
-  return `${ACCESS[Access][0]}: ${where}`;
+  return `${ACCESS[Access][0]}: ${Space === null ? 'all files' : folderName(Space, Path, account)}`;
 }
 
+/** For example "My files › backups › laptop". */
+export const folderName = (space, path, account) =>
+  [titleOf(space, account), ...path.split('/').slice(0, -1)].join(' › ');
+
 /** Returns a function that fills the list with the subfolders of a folder. */
-function suggester(list) {
+export function suggester(list) {
   let shown = null;
   return async (space, parent) => {
     const url = drive(`files/${encodePath(`${space}/${parent}`)}`);
@@ -64,5 +67,5 @@ function suggester(list) {
   };
 }
 
-const pathOf = (typed) => typed.replace(/^\/+/, '');
-const titleOf = (space, account) => (space === account ? 'My files' : space);
+export const pathOf = (typed) => typed.replace(/^\/+/, '');
+export const titleOf = (space, account) => (space === account ? 'My files' : space);

@@ -37,6 +37,8 @@ const KINDS = {
     [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies),
       Details.KeepsS3History === false && 'no versions of what S3 programs replace'].filter(Boolean).join(' · '),
     'The earlier numbers of versions and copies stay.'],
+  webhook: ({ Space, Details }) => ['globe', `Webhook for ${Space}/${Details.Path}`,
+    `Sends the names of files to ${Details.Url}`, `The receiver gets no more events. ${GONE}`],
   application: ({ Name, Details }) => ['globe', `App “${Name}”`, Details.RedirectUris.join(' · '),
     `The app loses the access that people have given it. ${GONE}`],
   email: ({ Name, Details }) => ['pen', `E-mail address ${Details.Email}`, `Can reset the password of ${Name}`,

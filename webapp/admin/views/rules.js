@@ -34,8 +34,9 @@ export const rules = {
         name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
         value: policy.DefaultQuota === null ? null : policy.DefaultQuota / GB,
       }),
-      group('PeopleAddStores', 'Clouds and computers', checkbox('stores', policy.PeopleAddStores,
-        'People can keep their files in their own clouds and computers', 'Otherwise only administrators add these.')),
+      group('PeopleAddStores', 'Clouds, computers and webhooks', checkbox('stores', policy.PeopleAddStores,
+        'People can keep their files in their own clouds and computers, and add webhooks',
+        'Otherwise only administrators add these.')),
       field('Longest retention of S3 object lock in days', {
         name: 'retention', type: 'number', min: 1, max: 1e5, required: true, value: policy.MaxRetentionDays,
       }, 'Not even an administrator can delete a locked file early. A lower number ends no lock that exists.'),

@@ -16,6 +16,7 @@ import apidrive.api.files.LinkHandler;
 import apidrive.api.files.ZipDownloads;
 import apidrive.api.s3.S3Protocol;
 import apidrive.api.s3.S3Storage;
+import apidrive.api.storage.WebhookResource;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Job;
@@ -54,8 +55,11 @@ import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
+import apidrive.directory.webhook.Webhooks;
 import apidrive.drive.Services;
 import apidrive.drive.Thumbnails;
+import apidrive.drive.webhook.Receivers;
+import apidrive.drive.webhook.WebhookJob;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Handler;
@@ -83,6 +87,8 @@ final class DriveModule implements AutoCloseable {
     private final DtfcModule dtfc;
     private final HifadhiModule hifadhi;
     private final List<Protocol> protocols;
+    private final Receivers receivers;
+    private final WebhookJob webhookJob;
     private final List<Job> jobs = new ArrayList<>();
 
     /** {@code isReady} is the readiness check of the node. */
@@ -137,6 +143,10 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());
+        this.receivers =
+                new Receivers(config.clouds().allowsPrivate(), context.directory().masterKey(), context.clock());
+        this.webhookJob = new WebhookJob(lock.database(), receivers, context.clock());
+        jobs.add(lock.guard(webhookJob));
     }
 
     Directory directory() {
@@ -145,6 +155,12 @@ final class DriveModule implements AutoCloseable {
 
     List<Handler> handlers() {
         return handlers;
+    }
+
+    WebhookResource webhookResource() {
+        Database database = context.directoryDatabase();
+        return new WebhookResource(access.authenticator(),
+                new Webhooks(directory, database, access.stores(database)::mayAdd), receivers);
     }
 
     /** The admin routes for files, and those of the older protocols. */
@@ -168,6 +184,8 @@ final class DriveModule implements AutoCloseable {
     public void close() {
         dtfc.close();
         hifadhi.close();
+        webhookJob.close();
+        receivers.close();
     }
 
     private Protocol s3(Database database) {

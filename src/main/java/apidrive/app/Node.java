@@ -279,6 +279,7 @@ public final class Node implements AutoCloseable {
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
         all.add(backup.resource());
+        all.add(drive.webhookResource());
         all.addAll(owners.resources(drive.directory()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());

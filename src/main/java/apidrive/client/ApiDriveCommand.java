@@ -31,6 +31,7 @@ import apidrive.client.http.ServerUrl;
 import apidrive.client.login.LoginCommand;
 import apidrive.client.login.LogoutCommand;
 import apidrive.client.storage.StorageCommand;
+import apidrive.client.storage.WebhookCommand;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -45,7 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
             CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
-            StorageCommand.class, EncryptionCommand.class,
+            StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
@@ -57,7 +58,7 @@ public final class ApiDriveCommand {
             new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "rewind",
                     "spaces"),
             new Group("Encryption", "encryption"),
-            new Group("Links and sharing", "share", "shares", "unshare", "get"),
+            new Group("Links and sharing", "share", "shares", "unshare", "get", "webhook"),
             new Group("Storage", "storage", "member"),
             new Group("Files without a path", "put", "renew"),
             new Group("Server", "serve", "demo", "admin-link", "status", "slots"),

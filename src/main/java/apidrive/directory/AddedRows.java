@@ -82,9 +82,12 @@ public final class AddedRows {
     }
 
     void addLog(Event event) {
-        long cost = RowUsage.ROW_BYTES + event.textBytes();
-        bytes += cost;
-        logBytes += cost;
+        addLogText(RowUsage.ROW_BYTES + event.textBytes());
+    }
+
+    void addLogText(long textBytes) {
+        bytes += textBytes;
+        logBytes += textBytes;
     }
 
     /** The part of the cost that is in the log of changes. */

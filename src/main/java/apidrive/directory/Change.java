@@ -217,7 +217,7 @@ public final class Change {
 
     /** Adds any number of rows to the log of changes, in this order and with one statement. */
     public void log(List<Event> events) throws SQLException {
-        ChangeTable.add(connection, caller, now, events);
+        rows.addLogText(ChangeTable.add(connection, caller, now, events));
         events.forEach(rows::addLog);
     }
 

@@ -90,6 +90,13 @@ public record Fields(Document document) {
                 .map(values -> ((List<?>) values).stream().map(String::valueOf).toList());
     }
 
+    /** Reads a list of objects. */
+    public Optional<List<Document>> objects(String name) {
+        return typed(name, document.get(name, List.class).map(values -> (List<?>) values)
+                .filter(values -> values.stream().allMatch(Document.class::isInstance)), "a list of objects")
+                .map(values -> values.stream().map(Document.class::cast).toList());
+    }
+
     /** Reads a time after {@code now}. */
     public Optional<Instant> future(String name, Instant now) {
         String rule = "a time in the future, written like 2040-01-31T12:00:00Z";

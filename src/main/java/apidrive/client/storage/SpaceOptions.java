@@ -4,6 +4,7 @@ import java.net.URI;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.ServerOptions;
 import picocli.CommandLine;
@@ -23,7 +24,7 @@ class SpaceOptions extends ServerOptions {
     @Override
     public ServerUrl server() {
         CommandLine parent = spec.commandLine().getParent();
-        if (parent.getCommand() instanceof StorageCommand && !parent.getParseResult().matchedOptions().isEmpty()) {
+        if (parent.getCommand() instanceof Subcommand && !parent.getParseResult().matchedOptions().isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "write the options after '" + spec.name() + "'");
         }
         return super.server();

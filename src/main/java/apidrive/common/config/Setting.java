@@ -113,8 +113,8 @@ public enum Setting {
             + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
     SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
     SMTP_FROM("", "Sender address of outgoing e-mails"),
-    ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds with loopback and private addresses, or without TLS; "
-            + "they can then make this node send requests to its own network"),
+    ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds and webhooks with loopback and private addresses, or "
+            + "without TLS; they can then make this node send requests to its own network"),
     DROPBOX_CLIENT_ID("", "Client id of your app at Dropbox; empty: Dropbox is not offered"),
     DROPBOX_CLIENT_SECRET("", "Client secret of that app"),
     DROPBOX_URLS("", "Other addresses than the usual ones, comma-separated: authorize=URL, token=URL, api=URL, "

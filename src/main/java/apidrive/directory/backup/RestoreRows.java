@@ -28,6 +28,7 @@ public final class RestoreRows {
              WHERE store IN (SELECT store FROM directory.store WHERE kind = 'server' OR ?)""";
     private static final String DELETE_STORES = "DELETE FROM directory.store WHERE kind = 'server' OR ?";
     private static final String DELETE_POLICIES = "DELETE FROM directory.storage_policy WHERE location <> 'servers'";
+    private static final String DELETE_WEBHOOKS = "DELETE FROM directory.webhook";
     private static final String SKIP_CHECKS = "DELETE FROM directory.revived_pin WHERE pin <> ALL (?)";
     /** The chunks of a content that had moved to pieces come back, under the pin that was released for them. */
     private static final String CANCEL_RELEASES = """
@@ -68,7 +69,8 @@ public final class RestoreRows {
     /**
      * Opens the drive. All contents are chunks now, so this forgets their pieces and the lost servers. Contents with a
      * {@code missing} pin keep their pieces in clouds and on desktop members, which may be their last copy. A
-     * rehearsal forgets those stores too: it would delete the pieces that the real drive has there.
+     * rehearsal forgets those stores too: it would delete the pieces that the real drive has there. It also
+     * forgets the webhooks, whose receivers would take its events for those of the real drive.
      */
     public void finish(Collection<UUID> missing, boolean isRehearsal) {
         database.run(connection -> {
@@ -84,6 +86,7 @@ public final class RestoreRows {
             Sql.run(connection, DELETE_STORES, isRehearsal);
             if (isRehearsal) {
                 Sql.run(connection, DELETE_POLICIES);
+                Sql.run(connection, DELETE_WEBHOOKS);
             }
             Sql.run(connection, SKIP_CHECKS, kept);
         });

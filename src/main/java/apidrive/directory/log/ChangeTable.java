@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.log.Event.Removal;
 import apidrive.directory.right.Caller;
 
 /** Adds rows to the log of changes, and deletes old ones. The calling method owns the transaction. */
@@ -16,15 +17,29 @@ public final class ChangeTable {
     public static final Duration MIN_PRIVATE_RETENTION = Duration.ofDays(30);
     private static final Duration MIN_PUBLIC_RETENTION = Duration.ofDays(1);
     private static final Duration RETENTION = Duration.ofDays(365);  // the longest time of a history
+    private static final int MAX_LISTED = 10_000;  // files of a folder: about a megabyte, and a fifth of a second
+    private static final int MAX_LISTED_IN_ALL = 200_000;  // a batch of a rewind can move a thousand folders
 
+    /** Lists the files only if a webhook needs them. A later reader could not: they may be gone by then. */
     private static final String INSERT = """
             INSERT INTO directory.change (at, logged_at, actor, client, space, action, entry, is_folder, path, folders,
-                                          old_path, old_folders, detail)
+                                          old_path, old_folders, detail, objects)
             SELECT ?, clock_timestamp(), ?, ?::cidr, space, action, entry, is_folder, path, folders::bigint[],
-                   old_path, old_folders::bigint[], detail
+                   old_path, old_folders::bigint[], detail,
+                   CASE WHEN NOT EXISTS (
+                             SELECT FROM directory.webhook AS hook, unnest(ARRAY[event.path, old_path]) AS changed
+                              WHERE hook.space = event.space
+                                AND (starts_with(changed, hook.path) OR starts_with(hook.path, changed))) THEN NULL
+                        WHEN removed IS NOT NULL
+                        THEN concat('[', json_build_array('', removed, NULL, NULL, is_marker), ']')
+                        WHEN action IN ('trash', 'delete') AND NOT is_folder THEN '[[""]]'
+                        WHEN action IN ('write', 'copy', 'move', 'restore', 'trash', 'delete')
+                        THEN directory.list_objects(space, entry, (folders::bigint[] || entry)[2], action, ?) END
               FROM unnest(?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[], ?::text[], ?::text[],
-                          ?::text[], ?::text[])
-                   AS event (space, action, entry, is_folder, path, folders, old_path, old_folders, detail)""";
+                          ?::text[], ?::text[], ?::text[], ?::boolean[])
+                   AS event (space, action, entry, is_folder, path, folders, old_path, old_folders, detail, removed,
+                             is_marker)
+            RETURNING octet_length(objects)""";
     /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
     private static final String DELETE = """
             DELETE FROM directory.change AS old
@@ -41,9 +56,15 @@ public final class ChangeTable {
     private ChangeTable() {
     }
 
-    /** Adds rows in this order, with one statement, in the transaction that makes the changes. */
-    public static void add(Connection connection, Caller caller, Instant now, List<Event> events) throws SQLException {
-        Sql.run(connection, INSERT, now, caller.name(), caller.client(),
+    /**
+     * Adds rows in this order, with one statement, after the changes and in their transaction.
+     *
+     * @return the bytes of the lists of files that the rows have for webhooks
+     */
+    public static long add(Connection connection, Caller caller, Instant now, List<Event> events) throws SQLException {
+        long folders = events.stream().filter(event -> event.target().path().isFolder()).count();
+        return Sql.rows(connection, INSERT, row -> row.getLong(1), now, caller.name(), caller.client(),
+                (int) Math.min(MAX_LISTED, MAX_LISTED_IN_ALL / Math.max(1, folders)),
                 Sql.array(connection, "integer", events, event -> event.target().space()),
                 Sql.array(connection, "text", events, event -> event.action().text()),
                 Sql.array(connection, "bigint", events, event -> event.target().entry().orElse(null)),
@@ -53,7 +74,11 @@ public final class ChangeTable {
                 Sql.array(connection, "text", events,
                         event -> event.source().map(source -> source.path().toString()).orElse(null)),
                 Sql.array(connection, "text", events, event -> event.source().map(ChangeTable::folders).orElse(null)),
-                Sql.array(connection, "text", events, event -> event.detail().orElse(null)));
+                Sql.array(connection, "text", events, event -> event.detail().orElse(null)),
+                Sql.array(connection, "text", events, event -> event.removal().map(Removal::versionId).orElse(null)),
+                Sql.array(connection, "boolean", events,
+                        event -> event.removal().filter(Removal::isNewMarker).isPresent()))
+                .stream().mapToLong(Long::longValue).sum();
     }
 
     /** Makes room in a space: keeps 30 days and the time of its history, or in a public space one day. */

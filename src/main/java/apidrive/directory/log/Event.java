@@ -9,30 +9,40 @@ import apidrive.directory.Action;
 /**
  * What a new row of the log says.
  *
- * @param target the file or folder; for a move or copy, the new one
- * @param source where a move or copy came from, in the same space
- * @param detail the recipient and rights of a share, the name of a tag, or {@link #OTHER_SPACE}
+ * @param target  the file or folder; for a move or copy, the new one
+ * @param source  where a move or copy came from, in the same space
+ * @param detail  the recipient and rights of a share, the name of a tag, or {@link #OTHER_SPACE}
+ * @param removal what S3 calls the deletion, if it concerns a version; webhooks send that, whatever the action is
  */
-public record Event(Action action, EntryPath target, Optional<EntryPath> source, Optional<String> detail) {
+public record Event(Action action, EntryPath target, Optional<EntryPath> source, Optional<String> detail,
+        Optional<Removal> removal) {
     /** The detail of a move from or to another space. It has no name, because a reader may not know that space. */
     public static final String OTHER_SPACE = "another space";
 
     private static final int ABBREVIATED_BYTES = 255;  // with its row, less than the 512 bytes of a public entry
     private static final String ELLIPSIS = "…";
 
+    /** The id of a version that was deleted, or of a delete marker that was added. */
+    public record Removal(String versionId, boolean isNewMarker) {
+    }
+
     public static Event of(Action action, EntryPath target) {
-        return new Event(action, target, Optional.empty(), Optional.empty());
+        return new Event(action, target, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public Event from(EntryPath origin) {
-        return new Event(action, target, Optional.of(origin), detail);
+        return new Event(action, target, Optional.of(origin), detail, removal);
     }
 
     public Event withDetail(String text) {
-        return new Event(action, target, source, Optional.of(text));
+        return new Event(action, target, source, Optional.of(text), removal);
     }
 
-    /** What the row counts beyond the bytes of each row, like the SQL function {@code text_bytes}. */
+    public Event withRemoval(Optional<Removal> ofVersion) {
+        return new Event(action, target, source, detail, ofVersion);
+    }
+
+    /** What the row counts beyond the bytes of each row and its list of objects, like {@code text_bytes}. */
     public int textBytes() {
         int folders = target.folders().size() + source.map(from -> from.folders().size()).orElse(0);
         String texts = path() + source.map(from -> from.path().toString()).orElse("") + detail.orElse("");

@@ -85,7 +85,7 @@ public final class Fold {
      * Waits for another fold of the space, and folds one batch. Returns whether that has covered all changes that were
      * committed before the call. The calling method owns the transaction, which must prefer indexes.
      */
-    static boolean run(Connection connection, int space) throws SQLException {
+    public static boolean run(Connection connection, int space) throws SQLException {
         Sql.rows(connection, LOCK, row -> row, space);
         // The log first: the entries that these rows have changed are then among those that the next statement finds.
         List<Row> rows = Sql.rows(connection, WAITING, row -> new Row(row.getLong(1), row.getLong(2),

@@ -9,6 +9,7 @@ import static apidrive.directory.origin.OriginKind.SHARE;
 import static apidrive.directory.origin.OriginKind.STORAGE_POLICY;
 import static apidrive.directory.origin.OriginKind.STORE;
 import static apidrive.directory.origin.OriginKind.TOKEN;
+import static apidrive.directory.origin.OriginKind.WEBHOOK;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -74,6 +75,7 @@ record Effects(Map<OriginKind, String> statements) {
                    copies = CASE WHEN COALESCE(copies, %d) < most_copies THEN most_copies ELSE copies END,
                    earlier_copies = array_remove(earlier_copies, copies) || copies
              WHERE space IN (SELECT * FROM suspended)""".formatted(COPIES),
+            WEBHOOK, setSuspended("webhook", true),
             APPLICATION, setSuspended("application", true),
             EMAIL, """
             WITH suspended AS (
@@ -127,6 +129,7 @@ record Effects(Map<OriginKind, String> statements) {
             UPDATE directory.account SET email = saved ->> 'Email' FROM directory.origin
              WHERE account.account = person AND number = ANY (?)
                AND NOT EXISTS (SELECT FROM directory.account AS other WHERE other.email = saved ->> 'Email')""",
+            WEBHOOK, setSuspended("webhook", false),
             TOKEN, setSuspended("credential", false),
             ADMINISTRATOR, """
             UPDATE directory.account SET is_administrator = true
@@ -142,6 +145,7 @@ record Effects(Map<OriginKind, String> statements) {
             STORE, """
             UPDATE directory.store SET is_draining = true
              WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",
+            WEBHOOK, delete("webhook"),
             APPLICATION, delete("application"),
             TOKEN, delete("credential")));
 

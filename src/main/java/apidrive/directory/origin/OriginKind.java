@@ -15,6 +15,8 @@ public enum OriginKind {
     EMAIL(true),
     /** A token of the drive, a link to the admin page, or an unused link that sets another person's password. */
     TOKEN(true),
+    /** A webhook, which sends the names of files to any address. */
+    WEBHOOK(true),
     ENCRYPTION_KEY(false),
     /** An account that an administrator created, enabled, or made a password link for. */
     ACCOUNT(false),

@@ -31,12 +31,14 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
                    (saved || jsonb_strip_nulls(jsonb_build_object(
                        'Kind', COALESCE(store.kind, CASE WHEN token.account IS NOT NULL THEN 'password-link'
                                                          WHEN NOT token.administers THEN 'writer' ELSE token.kind END),
-                       'Url', left(store.settings ->> 'Url', 300), 'Bucket', store.settings ->> 'Bucket',
+                       'Url', left(COALESCE(store.settings ->> 'Url', webhook.url), 300), 'Path', webhook.path,
+                       'Bucket', store.settings ->> 'Bucket',
                        'RedirectUris', application.redirect_uris,
                        'Server', (SELECT used_by FROM directory.join_token WHERE id = target))))::text AS details
               FROM directory.origin
               LEFT JOIN directory.space ON space.space = origin.space
               LEFT JOIN directory.store ON store.store = origin.store
+              LEFT JOIN directory.webhook ON webhook.id = origin.webhook
               LEFT JOIN directory.application ON application.id = origin.application
               LEFT JOIN directory.credential AS token ON token.id = origin.token
               LEFT JOIN directory.account AS person ON person.account = origin.person

@@ -23,6 +23,7 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Trash;
 import apidrive.directory.history.History;
 import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -119,7 +120,9 @@ public final class KeyDeletions {
             deleteVersion(change, key, history, item.get());
         }
         change.rows().addDeletion(found.path());
-        change.log(outcome(change, deletion, found, version), EntryPath.of(found));
+        Optional<String> added = marker.filter(id -> deletion.versionId().isEmpty());
+        change.log(Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
+                deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent()))));
         deleteUnusedFolders(change, found);
         return marker;
     }

@@ -72,7 +72,7 @@ public final class StoreRows {
     }
 
     /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
-    static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
+    public static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
         String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
         return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), text, caller.isAdministrator(),
                 caller.subjects(connection))

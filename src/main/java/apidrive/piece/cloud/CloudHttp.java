@@ -1,10 +1,12 @@
 package apidrive.piece.cloud;
 
+import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -34,10 +36,10 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Sends requests to clouds. Connects only to addresses that {@link PeerAddress} allows, follows no redirects, and
- * limits the size and duration of every answer. Thread-safe.
+ * Sends requests to clouds and to the receivers of webhooks. Connects only to addresses that {@link PeerAddress}
+ * allows, follows no redirects, and limits the size and duration of every answer. Thread-safe.
  */
-final class CloudHttp implements AutoCloseable {
+public final class CloudHttp implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 2 << 20;  // a piece, or a page of a listing
     private static final int MAX_CONNECTIONS = 256;
     private static final int MAX_CONNECTIONS_PER_HOST = 16;
@@ -60,11 +62,16 @@ final class CloudHttp implements AutoCloseable {
      * @param timeout       for a request with its whole answer
      */
     CloudHttp(boolean allowsPrivate, PeerAddress.Resolver resolver, Duration timeout) {
+        this(allowsPrivate, resolver, timeout, MAX_CONNECTIONS_PER_HOST);
+    }
+
+    /** Creates a client with another limit of connections to one host. It has at most 256 in all. */
+    public CloudHttp(boolean allowsPrivate, PeerAddress.Resolver resolver, Duration timeout, int connectionsPerHost) {
         this.allowsPrivate = allowsPrivate;
         this.addresses = new PeerAddress(allowsPrivate, resolver);
         this.timeout = timeout;
         this.client = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
-                        .setMaxConnPerRoute(MAX_CONNECTIONS_PER_HOST)
+                        .setMaxConnPerRoute(connectionsPerHost)
                         .setDnsResolver(OutgoingHttp.checked(this::resolve))
                         .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties().buildClassic())
                         .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
@@ -81,9 +88,6 @@ final class CloudHttp implements AutoCloseable {
 
     /** Sends a request whose answer has another limit than the usual 2 MiB. */
     CloudReply send(CloudRequest request, int maxBytes) {
-        if (!allowsPrivate && !"https".equals(request.url().getScheme())) {
-            throw STORE_UNAVAILABLE.because("the URL of a cloud must begin with https://");
-        }
         for (int attempt = 1; ; attempt++) {
             CloudReply reply = exchange(request, maxBytes);
             Duration pause = reply.header("Retry-After").filter(text -> text.matches("\\d{1,9}"))
@@ -97,13 +101,41 @@ final class CloudHttp implements AutoCloseable {
         }
     }
 
+    /** Sends a body once, and returns the status of an answer of up to {@code maxBytes}. Throws STORE_UNAVAILABLE. */
+    public int post(URI url, Map<String, String> headers, byte[] body, int maxBytes) {
+        return exchange(new CloudRequest("POST", url, headers, body), maxBytes).status();
+    }
+
+    /**
+     * Reads a URL from an untrusted source, and checks its present addresses. Each connection checks them again.
+     * Throws MALFORMED.
+     */
+    public URI requireAllowed(String text) {
+        URI url = CloudRequest.parseUrl(text).orElseThrow(() ->
+                MALFORMED.because("the URL must look like https://example.org/path, without a user name"));
+        try {
+            resolve(url.getHost());
+            requireTls(url);
+        } catch (ProblemException e) {
+            throw MALFORMED.because(e.detail(), e);
+        }
+        return url;
+    }
+
     @Override
     public void close() {
         timer.shutdownNow();
         client.close(CloseMode.IMMEDIATE);
     }
 
+    private void requireTls(URI url) {
+        if (!allowsPrivate && !"https".equals(url.getScheme())) {
+            throw STORE_UNAVAILABLE.because("the URL must begin with https://");
+        }
+    }
+
     private CloudReply exchange(CloudRequest request, int maxBytes) {
+        requireTls(request.url());
         String host = request.url().getHost();
         HttpUriRequestBase sent = new HttpUriRequestBase(request.method(), request.url());
         request.headers().forEach(sent::setHeader);

@@ -14,6 +14,7 @@ import apidrive.app.TestNode;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
+import apidrive.testing.TestReceiver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +107,45 @@ class StoragePageIT {
         browser.click("Remove");
 
         browser.await("the store is gone", () -> admin.read("/api/drive/storage/shared").equals("[]"));
+    }
+
+    @Test
+    void a_person_adds_a_webhook_sees_it_fail_and_retries() {
+        TestClient admin = administrator(node);
+        TestClient noor = invite(admin, "noor");
+        admin.ok("PUT", "/api/admin/accounts/noor", "IsAdministrator", true);
+        noor.write(FILES + "noor/photos/old.jpg", "old");
+        signIn("noor");
+        browser.click("Webhooks");
+        browser.awaitText("No webhooks");
+        try (TestReceiver receiver = new TestReceiver()) {
+            browser.click("New webhook");
+            browser.type("url", receiver.url("/thumbnails"));
+            browser.type("folder", "photos");
+            browser.type("suffix", ".jpg");
+            browser.assertFitsAndIsAccessible("webhook-new");
+            browser.click("Create webhook");
+            browser.awaitText("Copy the secret now");
+            assertThat(browser.copyFieldValue()).startsWith("whsec_");
+            browser.click("Done");
+            browser.click("Send a test: My files › photos");
+            browser.awaitText("has accepted the test message");
+            browser.click("Done");
+
+            node.directory().execute("UPDATE directory.webhook SET failures = 10");  // so that the pauses are long
+            receiver.answer(500);
+            noor.write(FILES + "noor/photos/new.jpg", "new");
+            browser.awaitText("answers with status 500");
+            browser.assertFitsAndIsAccessible("webhook-failing");
+            receiver.answer(204);
+            browser.click("Retry now: My files › photos");
+            browser.awaitText("Active");
+            browser.click("Pause: My files › photos");
+            browser.awaitText("Paused");
+            browser.click("Delete: My files › photos");
+            browser.click("Delete webhook");
+            browser.awaitText("No webhooks");
+        }
     }
 
     private static void signIn(String name) {

@@ -106,6 +106,8 @@ class RightsTableTest {
             session | PUT encryption/spaces/{name}/members/{member}
             account | GET storage/spaces/{space}, POST storage/spaces/{space}/stores/{id}/verify
             session | POST storage/clouds, PUT storage/clouds/{id}/credentials, POST storage/members
+            session | GET webhooks/{space}, POST webhooks/{space}, POST webhooks/{space}/{id}/test
+            session | PATCH webhooks/{space}/{id}, DELETE webhooks/{space}/{id}, POST webhooks/{space}/{id}/retry
             session | PUT storage/spaces/{space}/policy, DELETE storage/spaces/{space}/stores/{id}
             session | PUT account/spaces/{name}
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify

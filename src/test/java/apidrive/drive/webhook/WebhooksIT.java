@@ -1,0 +1,211 @@
+package apidrive.drive.webhook;
+
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.allowStores;
+import static apidrive.testing.TestAccounts.appPassword;
+import static apidrive.testing.TestAccounts.credential;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestFiles.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+import apidrive.api.s3.TestS3;
+import apidrive.app.TestNode;
+import apidrive.client.Computer;
+import apidrive.common.job.Threads;
+import apidrive.common.wire.Document;
+import apidrive.testing.Ports;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestReceiver;
+import apidrive.testing.TestReceiver.Request;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+
+/** Webhooks on a real node. Each test has its own accounts. */
+class WebhooksIT {
+    private static final String WEBHOOKS = "/api/drive/webhooks/";
+    private static final String REVIEW = "/api/drive/account/review";
+    private static TestNode node;
+    private static TestClient admin;
+
+    private final TestReceiver receiver = new TestReceiver();
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("allow-private-clouds", "true"));
+        admin = administrator(node).documented();
+        allowStores(node, true);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @AfterEach
+    void closeReceiver() {
+        receiver.close();
+    }
+
+    @Test
+    void changes_through_each_protocol_arrive_with_the_tags_and_versions_of_s3() {
+        try (TestS3 s3 = TestS3.on(node, "many")) {
+            S3Client client = s3.client();
+            String bucket = s3.newBucket();
+            client.putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
+            add(s3.person(), "many", bucket, "/");
+            TestClient dav = TestClient.of(node).with("Authorization", "Bearer " + credential(s3.person(), "token"));
+
+            PutObjectResponse put = client.putObject(to -> to.bucket(bucket).key("a b"), RequestBody.fromString("s3"));
+            String marker = client.deleteObject(from -> from.bucket(bucket).key("a b")).versionId();
+            client.deleteObject(from -> from.bucket(bucket).key("a b").versionId(put.versionId()));
+            s3.person().write(FILES + "many/" + bucket + "/native", "native");
+            dav.call("MOVE", "/dav/many/" + bucket + "/native", null, "Destination",
+                    node.uri("/dav/many/" + bucket + "/dav").toString()).is(201);
+
+            List<Request> requests = receiver.await(6);
+            assertThat(requests).map(one -> one.toString().replace(bucket, "")).containsExactly("Put /a+b 2",
+                    "DeleteMarkerCreated /a+b", "Delete /a+b", "Put /native 6", "Delete /native", "Copy /dav 6");
+            assertThat(requests.subList(0, 3)).map(one -> one.get("s3", "object", "versionId"))
+                    .containsExactly(put.versionId(), marker, put.versionId());
+            assertThat("\"" + requests.get(0).get("s3", "object", "eTag") + "\"").isEqualTo(put.eTag());
+            assertThat(requests.get(5).get("s3", "object", "versionId"))
+                    .isEqualTo(client.headObject(of -> of.bucket(bucket).key("dav")).versionId());
+        }
+    }
+
+    @Test
+    void a_webhook_needs_a_sign_in_to_the_space_and_the_consent_of_administrators() {
+        TestClient owner = invite(admin, "owner").documented();
+        TestClient stranger = invite(admin, "stranger").documented();
+        String url = add(owner, "owner", "", "/");
+        Object[] body = {"Path", "", "Url", receiver.url("/")};
+
+        for (TestClient other : List.of(stranger, owner.signedOut().bearer(appPassword(owner)))) {
+            assertThat(List.of(other.json("POST", WEBHOOKS + "owner", body), other.get(WEBHOOKS + "owner"),
+                    other.json("PATCH", url, "IsPaused", true), other.post(url + "/test"), other.post(url + "/retry"),
+                    other.delete(url))).allMatch(reply -> reply.status() == (other == stranger ? 404 : 403));
+        }
+        stranger.delete(url.replace("owner", "stranger")).is(404);
+        admin.json("POST", WEBHOOKS + "public", body).is(404);
+        owner.json("POST", WEBHOOKS + "owner", "Path", "missing", "Url", receiver.url("/")).is(404);
+        assertThat(owner.get(WEBHOOKS + "owner").is(200).text()).doesNotContain("Secret");
+        allowStores(node, false);
+        try {
+            owner.json("POST", WEBHOOKS + "owner", body).is(403);
+            admin.json("POST", WEBHOOKS + "owner", body).is(200);
+        } finally {
+            allowStores(node, true);
+        }
+        assertThat(receiver.drain()).isEmpty();
+    }
+
+    @Test
+    void a_reset_suspends_a_webhook_until_it_is_kept() {
+        String url = add(invite(admin, "robbed"), "robbed", "", "/thief");
+        String link = tokenOf(admin.ok("POST", "/api/admin/accounts/robbed/password-link"));
+        TestClient owner = admin.signedOut().session(
+                admin.signedOut().json("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD + 2));
+
+        try (TestReceiver own = new TestReceiver()) {
+            owner.ok("POST", WEBHOOKS + "robbed", "Path", "", "Url", own.url("/"));
+            owner.json("PATCH", url, "IsPaused", false).is(204);
+            for (String name : List.of("one", "two")) {
+                owner.write(FILES + "robbed/" + name, "1");
+                own.await(1);
+            }
+        }
+        assertThat(owner.ok("POST", url + "/test").text("Error").orElseThrow()).contains("suspended");
+        assertThat(receiver.drain()).isEmpty();
+        assertThat(owner.documented().get(REVIEW).text()).contains("\"webhook\"", "/thief");
+
+        owner.json("POST", REVIEW + "/keep", "IsAll", true).is(204);
+        assertThat(receiver.await(2)).map(Request::toString).containsExactly("Put /one 1", "Put /two 1");
+    }
+
+    @Test
+    void a_webhook_stops_when_its_creator_leaves_or_is_disabled() {
+        TestClient leaver = invite(admin, "leaver");
+        TestClient colleague = invite(admin, "colleague");
+        admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+        List.of("leaver", "colleague").forEach(name -> admin.put("/api/admin/accounts/team/members/" + name, ""));
+        add(leaver, "team", "", "/");
+        add(leaver, "leaver", "", "/");
+
+        admin.delete("/api/admin/accounts/team/members/leaver");
+        assertThat(List.of(state("team"), state("leaver"))).containsExactly("suspended", "active");
+        colleague.json("POST", REVIEW + "/remove", "IsAll", true).is(204);
+        assertThat(admin.get(WEBHOOKS + "team").text()).doesNotContain("Url");
+
+        admin.ok("PUT", "/api/admin/accounts/leaver", "IsDisabled", true);
+        assertThat(state("leaver")).isEqualTo("suspended");
+        admin.delete("/api/admin/accounts/leaver").is(204);
+    }
+
+    @Test
+    void the_command_line_and_the_documented_receiver_work_together(@TempDir Path folder) throws IOException {
+        TestClient web = invite(admin, "python");
+        web.write(FILES + "python/b/earlier.jpg", "1");
+        Computer computer = Computer.login(folder, node.uri(""), "python");
+        String password = "--login-password-file=" + computer.file(PASSWORD);
+        int port = Ports.next();
+        String[] added = computer.ok("webhook", "add", "drive:/b", "http://127.0.0.1:" + port, "--suffix", ".jpg",
+                password).split("\\s+");
+        String id = added[1];
+        assertThat(computer.fails("webhook", "test", id, password)).contains("cannot be reached");
+        computer.ok("webhook", "pause", id, password);
+        List.of("a.txt", "a%20b+.jpg").forEach(name -> web.write(FILES + "python/b/" + name, "1"));
+        assertThat(computer.ok("webhook", password)).contains(id, "drive:@python/b/", "paused");
+
+        Path printed = folder.resolve("printed");
+        ProcessBuilder python = new ProcessBuilder("python3", "-c",
+                Files.readString(Path.of("src/site/markdown/webhooks.md")).split("```python\n")[1].split("```")[0],
+                Integer.toString(port)).redirectOutput(printed.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        python.environment().put("WEBHOOK_SECRET", added[5]);
+        Process example = python.start();
+        try {
+            await(() -> web.ok("POST", WEBHOOKS + "python/" + id + "/test").text("Error").isEmpty());
+            computer.ok("webhook", "resume", id, password);
+            await(() -> Files.readString(printed).equals("ObjectCreated:Put a b+.jpg\n"));
+            TestClient.of(URI.create("http://127.0.0.1:" + port)).post("/", "{}", "webhook-id", "1",
+                    "webhook-timestamp", "" + Instant.now().getEpochSecond(), "webhook-signature", "v1,AA").is(401);
+        } finally {
+            example.destroyForcibly();
+        }
+        computer.ok("webhook", "retry", id, password);
+        computer.ok("webhook", "remove", id, password);
+        assertThat(web.get(WEBHOOKS + "python").text()).doesNotContain(id);
+    }
+
+    /** Returns the path of the new webhook in the API. */
+    private String add(TestClient person, String space, String folder, String path) {
+        Document added = person.documented().ok("POST", WEBHOOKS + space, "Path", folder, "Url", receiver.url(path));
+        return WEBHOOKS + space + "/" + added.text("Id").orElseThrow();
+    }
+
+    private static String state(String space) {
+        List<?> all = (List<?>) admin.ok("GET", WEBHOOKS + space).get("Webhooks").orElseThrow();
+        return ((Document) all.get(0)).text("State").orElseThrow();
+    }
+
+    private static <E extends Exception> void await(Threads.Condition<E> condition) throws E {
+        assertThat(Threads.await(Duration.ofMinutes(2), Duration.ofMillis(50), condition)).isTrue();
+    }
+}
