@@ -55,6 +55,7 @@ import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
+import apidrive.directory.webhook.BucketNotifications;
 import apidrive.directory.webhook.Webhooks;
 import apidrive.drive.Services;
 import apidrive.drive.Thumbnails;
@@ -191,7 +192,7 @@ final class DriveModule implements AutoCloseable {
     private Protocol s3(Database database) {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
-                new Multiparts(directory, database), responder);
+                new Multiparts(directory, database), new BucketNotifications(database), responder);
         return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
     }

@@ -20,6 +20,8 @@ final class Operations {
             case GET_BUCKET_LOCATION -> new BucketOperations(storage, call).getLocation();
             case GET_BUCKET_VERSIONING -> new BucketOperations(storage, call).getVersioning();
             case PUT_BUCKET_VERSIONING -> new BucketOperations(storage, call).putVersioning();
+            case GET_BUCKET_NOTIFICATION_CONFIGURATION -> new Notifications(storage, call).get();
+            case PUT_BUCKET_NOTIFICATION_CONFIGURATION -> new Notifications(storage, call).put();
             case GET_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).get();
             case PUT_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).put();
             case DELETE_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).delete();

@@ -9,6 +9,7 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URI;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 
 /** Webhooks on a real node. Each test has its own accounts. */
 class WebhooksIT {
@@ -87,6 +89,35 @@ class WebhooksIT {
             assertThat("\"" + requests.get(0).get("s3", "object", "eTag") + "\"").isEqualTo(put.eTag());
             assertThat(requests.get(5).get("s3", "object", "versionId"))
                     .isEqualTo(client.headObject(of -> of.bucket(bucket).key("dav")).versionId());
+        }
+    }
+
+    @Test
+    void an_access_key_chooses_the_events_of_its_buckets_webhooks() {
+        try (TestS3 s3 = TestS3.on(node, "keyed")) {
+            S3Client client = s3.client();
+            String bucket = s3.newBucket();
+            String arn = s3.person().ok("POST", WEBHOOKS + "keyed", "Path", bucket, "Url", receiver.url("/"),
+                    "Filters", List.of()).text("Arn").orElseThrow();
+            QueueConfiguration queue = QueueConfiguration.builder().id("jpg").queueArn(arn)
+                    .eventsWithStrings("s3:ObjectCreated:*").filter(filter -> filter.key(key -> key.filterRules(
+                            rule -> rule.name("prefix").value("a&"), rule -> rule.name("suffix").value(".jpg"))))
+                    .build();
+
+            notify(client, bucket, queue);
+            List.of("a&.txt", "a&.jpg")
+                    .forEach(key -> client.putObject(to -> to.bucket(bucket).key(key), RequestBody.empty()));
+
+            assertThat(receiver.await(1).get(0).get("s3", "object", "key")).isEqualTo("a%26.jpg");
+            assertThatThrownBy(() -> notify(client, s3.newBucket(), queue)).hasMessageContaining("webhook add");
+            assertThatThrownBy(() -> notify(client, bucket, queue.copy(to -> to.eventsWithStrings("s3:Other"))))
+                    .hasMessageContaining("Status Code: 400");
+            assertThatThrownBy(() -> notify(s3.limitedClient("Space", "keyed", "Path", bucket + "/"), bucket))
+                    .hasMessageContaining("Status Code: 403");
+            assertThat(client.getBucketNotificationConfiguration(of -> of.bucket(bucket)).queueConfigurations())
+                    .containsExactly(queue);
+            notify(client, bucket);
+            assertThat(s3.person().get(WEBHOOKS + "keyed").text()).contains("\"Filters\":[]");
         }
     }
 
@@ -198,6 +229,11 @@ class WebhooksIT {
     private String add(TestClient person, String space, String folder, String path) {
         Document added = person.documented().ok("POST", WEBHOOKS + space, "Path", folder, "Url", receiver.url(path));
         return WEBHOOKS + space + "/" + added.text("Id").orElseThrow();
+    }
+
+    private static void notify(S3Client client, String bucket, QueueConfiguration... queues) {
+        client.putBucketNotificationConfiguration(
+                put -> put.bucket(bucket).notificationConfiguration(to -> to.queueConfigurations(queues)));
     }
 
     private static String state(String space) {

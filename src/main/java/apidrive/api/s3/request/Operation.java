@@ -25,6 +25,8 @@ public enum Operation {
     GET_BUCKET_LOCATION("GET", "/bucket?location"),
     GET_BUCKET_VERSIONING("GET", "/bucket?versioning"),
     PUT_BUCKET_VERSIONING("PUT", "/bucket?versioning"),
+    GET_BUCKET_NOTIFICATION_CONFIGURATION("GET", "/bucket?notification"),
+    PUT_BUCKET_NOTIFICATION_CONFIGURATION("PUT", "/bucket?notification"),
     GET_BUCKET_ENCRYPTION("GET", "/bucket?encryption"),
     PUT_BUCKET_ENCRYPTION("PUT", "/bucket?encryption"),
     DELETE_BUCKET_ENCRYPTION("DELETE", "/bucket?encryption"),
