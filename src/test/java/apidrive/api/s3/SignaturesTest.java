@@ -139,6 +139,18 @@ class SignaturesTest {
     }
 
     @Test
+    void a_url_of_version_2_cannot_hide_one_parameter_in_another() {
+        s3.person().write(FILES + "alice/box/old", "text");
+        String forTags = urlOfVersion2(600, "?response-expires=0&tagging");
+
+        assertThat(s3.person().read(forTags + "&response-expires=0&tagging")).contains("TagSet");
+        assertThat(s3.person().read(forTags + "&response-expires=0%26tagging")).contains("AccessDenied");
+        assertThat(s3.person().read(forTags + "&response-expires%3D0%26tagging")).contains("AccessDenied");
+        assertThat(s3.person().read(urlOfVersion2(600, "?response-expires=a&b") + "&response-expires=a%26b"))
+                .isEqualTo("text");
+    }
+
+    @Test
     void a_form_stores_only_what_its_policy_allows() {
         String form = form(600, DATA);
 
@@ -254,9 +266,14 @@ class SignaturesTest {
     }
 
     private static String urlOfVersion2(int seconds) {
+        return urlOfVersion2(seconds, "");
+    }
+
+    /** The URL does not have {@code signedQuery} yet. */
+    private static String urlOfVersion2(int seconds, String signedQuery) {
         long end = Instant.now().getEpochSecond() + seconds;
         return "/s3/box/old?AWSAccessKeyId=" + s3.key().accessKeyId() + "&Expires=" + end + "&Signature="
-                + URLEncoder.encode(signVersion2("GET\n\n\n" + end + "\n/box/old"), UTF_8);
+                + URLEncoder.encode(signVersion2("GET\n\n\n" + end + "\n/box/old" + signedQuery), UTF_8);
     }
 
     private static String signVersion2(String text) {

@@ -1,5 +1,6 @@
 package apidrive.api.s3.request;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Base64;
@@ -31,8 +32,7 @@ final class SignatureV2 {
                 .map(one -> one.getKey() + ":" + HeaderText.decode(one.getValue()).trim() + "\n")
                 .collect(Collectors.joining());
         String query = new TreeMap<>(head.parameters()).entrySet().stream()
-                .filter(one -> Operation.SUBRESOURCES.contains(one.getKey()) || SIGNED.matcher(one.getKey()).matches())
-                .map(one -> one.getKey() + (one.getValue().isEmpty() ? "" : "=" + one.getValue()))
+                .filter(one -> isSigned(one.getKey())).map(one -> parameter(one.getKey(), one.getValue()))
                 .collect(Collectors.joining("&"));
         String start = String.join("\n", head.method(), head.header("content-md5").orElse(""),
                 head.header("content-type").orElse(""), time, headers);
@@ -49,6 +49,22 @@ final class SignatureV2 {
 
     static void checkText(AccessKeys.Key key, String text, String signature) {
         SignatureMismatch.check(sign(key, text), signature, Map.of("StringToSign", text));
+    }
+
+    private static boolean isSigned(String name) {
+        return Operation.SUBRESOURCES.contains(name) || SIGNED.matcher(name).matches();
+    }
+
+    /**
+     * Returns the signed text of a parameter. That text is not encoded, so a client could hide {@code versionId} in
+     * the parameter before it, and get the latest version with the same signature. Throws FORBIDDEN for this.
+     */
+    private static String parameter(String name, String value) {
+        if (name.contains("&") || name.contains("=")
+                || Stream.of(value.split("&")).skip(1).anyMatch(rest -> isSigned(rest.split("=", 2)[0]))) {
+            throw FORBIDDEN.because("a parameter contains another one; use signature version 4");
+        }
+        return value.isEmpty() ? name : name + "=" + value;
     }
 
     private static String sign(AccessKeys.Key key, String text) {
