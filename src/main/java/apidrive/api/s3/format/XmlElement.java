@@ -22,6 +22,8 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
+import com.google.common.base.CharMatcher;
+
 /**
  * An element of an S3 document, which has either a text or children. Namespaces and attributes are not read. Methods
  * that read throw MalformedXML. Not thread-safe.
@@ -40,6 +42,10 @@ public final class XmlElement {
     private static final int MAX_ELEMENTS = 100_000;  // the longest document lists 10,000 parts
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_DEPTH = 16;
+    /** An answer can repeat the texts of a request, so they count with the length that they have when written. */
+    private static final int MAX_TEXT_LENGTH = 3 << 20;
+    private static final CharMatcher ESCAPED = CharMatcher.anyOf("&<>\r");
+    private static final int ESCAPE_LENGTH = 4;  // the most that escaping adds to a character
 
     private final String name;
     private String attributes = "";
@@ -174,6 +180,9 @@ public final class XmlElement {
 
     /** Reads namespaces as plain attributes: the JDK's parser does not limit them, and needs quadratic time. */
     private static XMLStreamReader reader(String xml) throws XMLStreamException {
+        if (xml.contains("<!DOCTYPE")) {  // skipping an invalid DTD, the parser prints or throws an unchecked error
+            throw new XMLStreamException("the document has a DTD");
+        }
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
@@ -187,7 +196,8 @@ public final class XmlElement {
         Deque<XmlElement> open = new ArrayDeque<>(List.of(document));
         StringBuilder text = new StringBuilder();
         int count = 0;
-        for (xml.nextTag(); xml.hasNext(); xml.next()) {  // nextTag fails on a DTD
+        int textLength = 0;
+        for (xml.nextTag(); xml.hasNext(); xml.next()) {
             if (xml.getEventType() == START_ELEMENT) {
                 if (++count > MAX_ELEMENTS) {
                     throw S3Error.MALFORMED_XML.because("A document has at most " + MAX_ELEMENTS + " elements.");
@@ -200,7 +210,12 @@ public final class XmlElement {
                 XmlElement closed = open.pop();
                 closed.text = closed.children.isEmpty() ? text.toString() : "";
             } else if (xml.isCharacters()) {
-                text.append(xml.getText());
+                String more = xml.getText();
+                textLength += more.length() + ESCAPE_LENGTH * ESCAPED.countIn(more);
+                if (textLength > MAX_TEXT_LENGTH) {
+                    throw S3Error.MALFORMED_XML.because("The texts of the document are too long.");
+                }
+                text.append(more);
             }
         }
         return document.children.get(0);

@@ -35,7 +35,8 @@ class XmlElementTest {
                 IntStream.range(0, 100).mapToObj(n -> " xmlns:a" + n + "='b'").collect(Collectors.joining());
 
         assertThat(List.of("", "<a>", "<a/><a/>", "<b/>", "<!DOCTYPE a><a/>", "<a>&b;</a>", "<a" + namespaces + "/>",
-                "<a>".repeat(17) + "</a>".repeat(17), "<a>" + "<b/>".repeat(100_000) + "</a>"))
+                "<a>".repeat(17) + "</a>".repeat(17), "<a>" + "<b/>".repeat(100_000) + "</a>", "<!DOCTYPE a [\1]><a/>",
+                "<a>" + ("<b><![CDATA[" + "&".repeat(1_000) + "]]></b>").repeat(1_000) + "</a>"))
                 .allSatisfy(xml -> assertThatThrownBy(() -> parse(xml)).isInstanceOf(S3Failure.class));
         assertThatThrownBy(() -> XmlElement.parse("<a>ä</a>".getBytes(ISO_8859_1), "a")).isInstanceOf(S3Failure.class);
     }
