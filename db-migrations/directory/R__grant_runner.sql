@@ -31,6 +31,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.bucket_name, directory.open_bu
       directory.object_acl, directory.access_control TO "${runner}";
 GRANT SELECT ON directory.grant_in_force TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.webhook TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.lifecycle TO "${runner}";
+GRANT SELECT, INSERT ON directory.lifecycle_rule TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.row_usage TO "${runner}";
 GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 

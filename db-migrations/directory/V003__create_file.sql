@@ -482,7 +482,7 @@ COMMENT ON COLUMN directory.change.folders IS 'Numbers of the folders above it, 
 COMMENT ON COLUMN directory.change.old_path IS 'Path of the source of a move or copy; otherwise null';
 COMMENT ON COLUMN directory.change.old_folders IS 'Numbers of the folders above the source';
 COMMENT ON COLUMN directory.change.detail IS
-    'The recipient and rights of a share, the name of a tag, the version that was read, or "another space"; null: none';
+    'The recipient and rights of a share, a tag, the version read, a lifecycle rule, or "another space"; null: none';
 COMMENT ON COLUMN directory.change.objects IS
     'For webhooks, a JSON array with [path below this one, S3 version id, size, ETag, is delete marker] for each file; '
     '[[null]]: too many files; null: no file was created or removed, or no webhook watches the path';

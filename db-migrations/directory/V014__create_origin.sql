@@ -3,7 +3,8 @@
 CREATE TABLE directory.origin (
     number          bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     kind            text        NOT NULL CHECK (kind IN ('share', 'store', 'storage-policy', 'settings', 'application',
-        'email', 'token', 'encryption-key', 'account', 'administrator', 'member', 'join-token', 'webhook')),
+        'email', 'token', 'encryption-key', 'account', 'administrator', 'member', 'join-token', 'webhook',
+        'lifecycle')),
     target          uuid        NOT NULL,
     space           integer     REFERENCES directory.space ON DELETE CASCADE,
     account         uuid        REFERENCES directory.account ON DELETE SET NULL,
@@ -16,6 +17,7 @@ CREATE TABLE directory.origin (
     needs_review    boolean     NOT NULL,
     saved           jsonb       NOT NULL DEFAULT '{}',
     share           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'share' THEN target END) STORED,
+    lifecycle       uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'lifecycle' THEN target END) STORED,
     store           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'store' THEN target END) STORED
         REFERENCES directory.store ON DELETE CASCADE,
     application     uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'application' THEN target END) STORED
@@ -35,6 +37,7 @@ CREATE INDEX origin_by_account ON directory.origin (account);
 CREATE INDEX origin_to_review ON directory.origin (account, number) WHERE needs_review;
 -- Find the rows to delete with their thing.
 CREATE INDEX origin_by_share ON directory.origin (space, share);
+CREATE INDEX origin_by_lifecycle ON directory.origin (lifecycle) WHERE lifecycle IS NOT NULL;
 CREATE INDEX origin_by_store ON directory.origin (store) WHERE store IS NOT NULL;
 CREATE INDEX origin_by_application ON directory.origin (application) WHERE application IS NOT NULL;
 CREATE INDEX origin_by_token ON directory.origin (token) WHERE token IS NOT NULL;
@@ -61,6 +64,7 @@ COMMENT ON COLUMN directory.origin.needs_review IS 'Whether a person must decide
 COMMENT ON COLUMN directory.origin.saved IS
     'Values that the last suspension took away; keeping the thing restores them';
 COMMENT ON COLUMN directory.origin.share IS 'The target, if it is a share';
+COMMENT ON COLUMN directory.origin.lifecycle IS 'The target, if it is the lifecycle rules of a bucket';
 COMMENT ON COLUMN directory.origin.store IS 'The target, if it is a store';
 COMMENT ON COLUMN directory.origin.application IS 'The target, if it is an application';
 COMMENT ON COLUMN directory.origin.token IS 'The target, if it is a token or link that an administrator created';

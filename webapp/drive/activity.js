@@ -12,6 +12,7 @@ import { plainPath } from './encrypted.js';
 const ROWS = 50;
 const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
 const OTHER_SPACE = 'another space'; // the detail of a move from or to one
+const LIFECYCLE = 'lifecycle rule'; // the actor that deletes what has expired; its detail is "rule ID"
 
 const quoted = (item) => `“${titleOf(item)}”`;
 
@@ -28,7 +29,7 @@ const DEEDS = new Map(Object.entries({
   },
   trash: (it, { Detail }) => `moved ${it} to ${Detail === OTHER_SPACE ? 'another space' : 'the trash'}`,
   restore: (it) => `restored ${it} from the trash`,
-  delete: (it) => `deleted ${it} for good`,
+  delete: (it, { Actor }) => (Actor === LIFECYCLE ? `deleted ${it}` : `deleted ${it} for good`),
   purge: (it) => `deleted ${it} from the trash`,
   prune: (it) => `deleted an earlier version of ${it}`,
   rewind: (it, { Detail }) => `rewound ${it}${Date.parse(Detail) ? ` to ${exactTime(Detail)}` : ''}`,
@@ -95,7 +96,10 @@ function line(change, item) {
     .filter(Boolean).join(' · ')));
 }
 
-function actorOf({ Actor }) {
+function actorOf({ Actor, Detail }) {
+  if (Actor === LIFECYCLE) {
+    return Detail ? `The lifecycle rule “${Detail.replace('rule ', '')}”` : 'A lifecycle rule';
+  }
   if (Actor === account.name) {
     return 'You';
   }

@@ -19,6 +19,13 @@ const CREDENTIALS = { token: 'token', 'app-password': 'app password', 'access-ke
 
 const copies = (number) => (number === 1 ? '1 copy' : `${number} copies`);
 
+/** Leaves out tags and sizes, so the rule may delete less than this says. */
+function describeRule({ IsEnabled, Prefix, Days, Date: day, NoncurrentDays, KeptVersions }) {
+  const deleted = [Days && `files after ${plural(Days, 'day')}`, day && `files on and after ${day}`,
+    (NoncurrentDays || KeptVersions) && 'earlier versions'].filter(Boolean).join(' and ');
+  return IsEnabled && `${Prefix ? `“${Prefix}…”` : 'Everywhere'}: deletes ${deleted || 'markers or uploads'}`;
+}
+
 /** For each kind: its icon, its name, what it does, and what removing it means. */
 const KINDS = {
   share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
@@ -39,6 +46,9 @@ const KINDS = {
     'The earlier numbers of versions and copies stay.'],
   webhook: ({ Space, Details }) => ['globe', `Webhook for ${Space}/${Details.Path}`,
     `Sends the names of files to ${Details.Url}`, `The receiver gets no more events. ${GONE}`],
+  lifecycle: ({ Name, Space, Details: { Rules, RuleCount } }) => ['clock', `Lifecycle rules of ${Space}/${Name}`,
+    [...Rules.map(describeRule), RuleCount > Rules.length && plural(RuleCount - Rules.length, 'further rule')]
+      .filter(Boolean).join(' · '), 'The rules are deleted, and delete no more files.'],
   application: ({ Name, Details }) => ['globe', `App “${Name}”`, Details.RedirectUris.join(' · '),
     `The app loses the access that people have given it. ${GONE}`],
   email: ({ Name, Details }) => ['pen', `E-mail address ${Details.Email}`, `Can reset the password of ${Name}`,

@@ -13,10 +13,12 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /** An S3 bucket: a folder at the top of a space. {@code entry} is the number of the folder. */
-public record Bucket(int space, long entry, Versioning versioning) {
+public record Bucket(int space, long entry, Versioning versioning, boolean hasLifecycle) {
 
-    private static final String VERSIONING =
-            "SELECT versioning FROM directory.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL";
+    private static final String FIND = """
+            SELECT COALESCE(versioning, 'NEVER'),
+                   EXISTS (SELECT FROM directory.lifecycle WHERE space = entry.space AND bucket = entry.entry)
+              FROM directory.entry WHERE space = ? AND entry = ?""";
 
     /** The states of S3 versioning. Only with NEVER does a replaced version become history. */
     public enum Versioning { NEVER, ENABLED, SUSPENDED }
@@ -64,21 +66,17 @@ public record Bucket(int space, long entry, Versioning versioning) {
 
     /** Returns the bucket of a path that is in one. Checks no rights. */
     public static Bucket of(Connection connection, Found found) throws SQLException {
-        return new Bucket(found.space(), found.entries().get(1), versioning(connection, found));
+        int space = found.space();
+        long folder = found.entries().get(1);
+        return Sql.first(connection, FIND,
+                row -> new Bucket(space, folder, Versioning.valueOf(row.getString(1)), row.getBoolean(2)), space,
+                folder).orElse(new Bucket(space, folder, Versioning.NEVER, false));
     }
 
     /** Whether a version that is replaced at this path becomes history, and so leaves the quota. */
     static boolean makesHistory(Connection connection, Found found) throws SQLException {
-        return !found.path().isPublic() && versioning(connection, found) == Versioning.NEVER;
-    }
-
-    /** Returns the state of the bucket that contains a path; NEVER for a path outside all buckets. */
-    private static Versioning versioning(Connection connection, Found found) throws SQLException {
-        if (found.path().isPublic() || found.entries().size() < 2) {
-            return Versioning.NEVER;
-        }
-        return Sql.first(connection, VERSIONING, row -> Versioning.valueOf(row.getString(1)), found.space(),
-                found.entries().get(1)).orElse(Versioning.NEVER);
+        return !found.path().isPublic()
+                && (found.entries().size() < 2 || of(connection, found).versioning() == Versioning.NEVER);
     }
 
     public static FilePath path(String space, String name) {

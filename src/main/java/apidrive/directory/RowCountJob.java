@@ -15,6 +15,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.log.ChangeTable;
+import apidrive.directory.right.Caller;
 
 /**
  * Corrects the {@link RowUsage} of spaces, one in each step. It counts a space soon if the estimate has grown by an
@@ -54,6 +55,9 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, octet_length(path) FROM directory.trash
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.place WHERE since < until
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
+                 UNION ALL SELECT space, 0 FROM directory.lifecycle
+                 UNION ALL SELECT space, octet_length(id) + COALESCE(octet_length(prefix), 0) + pg_column_size(tags)
+                             FROM directory.lifecycle_rule
                  UNION ALL SELECT space, 0 FROM directory.right
                  UNION ALL SELECT space, COALESCE(octet_length(secret), 0) FROM directory.share
                  UNION ALL SELECT space, octet_length(name) FROM directory.bucket_name
@@ -75,14 +79,14 @@ public final class RowCountJob implements Job {
             UPDATE directory.row_usage SET counted = ?, added = added - ?
              WHERE space = ? AND (counted <> ? OR added <> 0)""";
 
-    /** A limited credential logs the name of its account, so it is no guest. */
+    /** A limited credential logs the name of its account, so it is no guest. Nor is a lifecycle rule. */
     private static final String BUSIEST_GUEST = """
             SELECT actor, sum(%d + directory.text_bytes(change)) FROM directory.change
-             WHERE space = ? AND at > ? AND action <> 'read' AND actor <> ALL (ARRAY(
+             WHERE space = ? AND at > ? AND action <> 'read' AND actor <> ALL ('%s'::text || ARRAY(
                    SELECT person.name::text COLLATE "default" FROM directory.space, directory.account AS person
                     WHERE space = ? AND person.account = ANY (space.account
                           || ARRAY(SELECT member FROM directory.membership WHERE group_id = space.account))))
-             GROUP BY actor ORDER BY 2 DESC LIMIT 1""".formatted(RowUsage.ROW_BYTES);
+             GROUP BY actor ORDER BY 2 DESC LIMIT 1""".formatted(RowUsage.ROW_BYTES, Caller.LIFECYCLE.name());
     private static final String SAVE_GUEST = """
             UPDATE directory.row_usage SET (guest, guest_bytes) = (busiest.actor, busiest.bytes)
               FROM (SELECT) AS one_row LEFT JOIN (%s) AS busiest (actor, bytes) ON true

@@ -170,10 +170,11 @@ public record BucketAccess(Directory directory, Database database) {
                 .orElse(new Settings(Optional.empty(), CannedAcl.PRIVATE, controls, false));
     }
 
-    private static void requireOwner(Connection connection, FilePath path, Caller caller) throws SQLException {
+    /** Throws FORBIDDEN unless the caller owns the space of this bucket, or is a member of the group that does. */
+    public static void requireOwner(Connection connection, FilePath path, Caller caller) throws SQLException {
         String owner = Shares.owner(connection, path);
         if (!caller.isAdministrator() && !caller.accountAndGroups(connection).contains(owner)) {
-            throw FORBIDDEN.because("only the owner of a bucket can see or change who may use it");
+            throw FORBIDDEN.because("only the owner of a bucket can see or change its settings");
         }
     }
 

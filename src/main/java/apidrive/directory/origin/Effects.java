@@ -4,6 +4,7 @@ import static apidrive.directory.origin.OriginKind.ADMINISTRATOR;
 import static apidrive.directory.origin.OriginKind.APPLICATION;
 import static apidrive.directory.origin.OriginKind.EMAIL;
 import static apidrive.directory.origin.OriginKind.JOIN_TOKEN;
+import static apidrive.directory.origin.OriginKind.LIFECYCLE;
 import static apidrive.directory.origin.OriginKind.SETTINGS;
 import static apidrive.directory.origin.OriginKind.SHARE;
 import static apidrive.directory.origin.OriginKind.STORAGE_POLICY;
@@ -87,6 +88,7 @@ record Effects(Map<OriginKind, String> statements) {
             UPDATE directory.account SET email = NULL WHERE account IN (SELECT * FROM suspended)"""
                     .formatted(Credential.MAILED_LINK),
             TOKEN, setSuspended("credential", true),
+            LIFECYCLE, setSuspended("lifecycle", true),
             // An unused join token would end within an hour anyway, so it leaves nothing to review.
             JOIN_TOKEN, """
             WITH unused AS (
@@ -131,6 +133,7 @@ record Effects(Map<OriginKind, String> statements) {
                AND NOT EXISTS (SELECT FROM directory.account AS other WHERE other.email = saved ->> 'Email')""",
             WEBHOOK, setSuspended("webhook", false),
             TOKEN, setSuspended("credential", false),
+            LIFECYCLE, setSuspended("lifecycle", false),
             ADMINISTRATOR, """
             UPDATE directory.account SET is_administrator = true
              WHERE account IN (SELECT person FROM directory.origin WHERE number = ANY (?))"""));
@@ -146,6 +149,7 @@ record Effects(Map<OriginKind, String> statements) {
             UPDATE directory.store SET is_draining = true
              WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",
             WEBHOOK, delete("webhook"),
+            LIFECYCLE, delete("lifecycle"),
             APPLICATION, delete("application"),
             TOKEN, delete("credential")));
 

@@ -17,6 +17,8 @@ public enum OriginKind {
     TOKEN(true),
     /** A webhook, which sends the names of files to any address. */
     WEBHOOK(true),
+    /** The lifecycle rules of a bucket, which delete files. */
+    LIFECYCLE(true),
     ENCRYPTION_KEY(false),
     /** An account that an administrator created, enabled, or made a password link for. */
     ACCOUNT(false),

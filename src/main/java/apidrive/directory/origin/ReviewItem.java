@@ -16,7 +16,7 @@ import apidrive.common.wire.Format;
  * A thing that waits for a review.
  *
  * @param target  id of the thing
- * @param name    of the store, application, token or account; empty for other things
+ * @param name    of the store, application, token, account or bucket; empty for other things
  * @param space   name of its space, or of the group of a membership
  * @param details what else identifies the thing, and the values that keeping it restores
  */
@@ -27,13 +27,15 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
             SELECT number, origin.kind, target, space.name AS space_name, actor, credential_kind, credential_name,
                    host(client) AS address, origin.created_at,
                    origin.kind = 'administrator' AND NOT person.is_administrator AS is_demoted,
-                   COALESCE(store.name, application.name, token.name, person.name COLLATE "default") AS name,
+                   COALESCE(store.name, application.name, token.name, person.name COLLATE "default",
+                            rules.folder COLLATE "default") AS name,
                    (saved || jsonb_strip_nulls(jsonb_build_object(
                        'Kind', COALESCE(store.kind, CASE WHEN token.account IS NOT NULL THEN 'password-link'
                                                          WHEN NOT token.administers THEN 'writer' ELSE token.kind END),
                        'Url', left(COALESCE(store.settings ->> 'Url', webhook.url), 300), 'Path', webhook.path,
                        'Bucket', store.settings ->> 'Bucket',
                        'RedirectUris', application.redirect_uris,
+                       'RuleCount', rules.count, 'Rules', rules.first,
                        'Server', (SELECT used_by FROM directory.join_token WHERE id = target))))::text AS details
               FROM directory.origin
               LEFT JOIN directory.space ON space.space = origin.space
@@ -42,6 +44,15 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
               LEFT JOIN directory.application ON application.id = origin.application
               LEFT JOIN directory.credential AS token ON token.id = origin.token
               LEFT JOIN directory.account AS person ON person.account = origin.person
+              LEFT JOIN LATERAL (
+                   SELECT (SELECT left(key, -1) FROM directory.entry
+                            WHERE space = lifecycle.space AND entry = lifecycle.bucket) AS folder, count(*),
+                          jsonb_agg(jsonb_build_object('Prefix', left(prefix, 100), 'Days', days,
+                              'Date', (date AT TIME ZONE 'UTC')::date, 'NoncurrentDays', noncurrent_days,
+                              'KeptVersions', kept_versions, 'IsEnabled', is_enabled) ORDER BY rule.number)
+                              FILTER (WHERE rule.number < 10) AS first
+                     FROM directory.lifecycle JOIN directory.lifecycle_rule AS rule USING (space, bucket)
+                    WHERE lifecycle.id = origin.lifecycle GROUP BY lifecycle.space, lifecycle.bucket) AS rules ON true
             """;
 
     /**

@@ -35,6 +35,10 @@ import apidrive.directory.account.Audit;
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
         CredentialLimit limit, Owner owner, Optional<UUID> session) {
+    /** The job that applies the lifecycle rules of buckets. No account has a blank in its name. */
+    public static final Caller LIFECYCLE =
+            new Caller("lifecycle rule", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
+
     /**
      * A running request, such as a slow upload, loses its rights when its credential is revoked, and some minutes
      * after it has expired. It loses them with its session only after a reset, so that a long download outlasts a

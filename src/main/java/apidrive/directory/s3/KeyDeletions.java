@@ -83,13 +83,30 @@ public final class KeyDeletions {
         return directory.change(Action.PURGE, deletions.get(0).key().path(), caller, change -> {
             List<Optional<String>> markers = new ArrayList<>();
             for (Deletion deletion : deletions) {
-                markers.add(delete(change, deletion));
+                markers.add(delete(change, deletion, Optional.empty()));
             }
             return markers;
         });
     }
 
-    private static Optional<String> delete(Change change, Deletion deletion) throws SQLException {
+    /**
+     * Deletes what a lifecycle rule has expired, as a part of a change that locks the space exclusively. Returns false
+     * if a client has changed, replaced or deleted that version since it was read.
+     */
+    static boolean expire(Change change, ObjectKey key, ExpiredVersions.Expired expired) throws SQLException {
+        KeyVersion version = expired.version();
+        boolean isCurrentObject = version.isLatest() && !version.isDeleteMarker();
+        Optional<String> id = isCurrentObject ? Optional.empty() : Optional.of(version.id());
+        if (find(change, key).find(id).map(KeyHistory.Item::version).filter(expired::matches).isEmpty()) {
+            return false;
+        }
+        delete(change, new Deletion(key, id, Optional.empty()), Optional.of(expired.ruleId()));
+        return true;
+    }
+
+    /** What a lifecycle rule deletes always becomes history, so that a wrong rule can be undone. */
+    private static Optional<String> delete(Change change, Deletion deletion, Optional<String> ruleId)
+            throws SQLException {
         ObjectKey key = deletion.key();
         Found found = PathLookup.find(change.connection(), key.path(), change.caller());
         if (change.caller().isGuest() && (deletion.versionId().isPresent() || !found.rights().has(Right.DELETE))) {
@@ -110,6 +127,8 @@ public final class KeyDeletions {
             marker = Optional.of(addMarker(change, key, history));
         } else if (item.isEmpty()) {
             return Optional.empty();
+        } else if (deletion.versionId().isEmpty() && ruleId.isPresent()) {
+            change.moveToTrash(change.target(key.path()));
         } else if (deletion.versionId().isEmpty() && found.exists()) {
             new VersionRetirement(change, history.bucket(), found.path(), found.last())
                     .deleteFile(item.get().stored().orElseThrow().number());
@@ -121,8 +140,9 @@ public final class KeyDeletions {
         }
         change.rows().addDeletion(found.path());
         Optional<String> added = marker.filter(id -> deletion.versionId().isEmpty());
-        change.log(Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
-                deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent()))));
+        Event event = Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
+                deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent())));
+        change.log(ruleId.map(id -> event.withDetail("rule " + id)).orElse(event));
         deleteUnusedFolders(change, found);
         return marker;
     }

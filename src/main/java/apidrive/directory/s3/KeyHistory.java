@@ -6,9 +6,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 import apidrive.common.name.FileName;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
@@ -68,6 +72,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     private static final String WITH_ID = HISTORY.formatted(IS_KEPT, HAS_ID, DETAILS);
     private static final String AFTER_ID = HISTORY.formatted(IS_KEPT,
             "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", LISTED);
+    private static final String ALL = HISTORY.formatted(IS_KEPT, "true", DETAILS);
     private static final String DELETE_MARKER =
             "DELETE FROM directory.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
 
@@ -107,6 +112,13 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
      */
     List<Item> after(String id, int limit) throws SQLException {
         return items(AFTER_ID, id, limit);
+    }
+
+    /** Gives {@code selector} the versions, the newest first, until it has returned more than {@code limit} values. */
+    <T> Page<T> select(Function<KeyVersion, Optional<T>> selector, int limit) throws SQLException {
+        return new PageBuilder<T>(PageLimit.ofAnswer(limit), value -> 0).readPresent(connection, ALL,
+                row -> selector.apply(item(row).version()), bucket.space(), entry, bucket.space(), bucket.entry(), key,
+                Integer.MAX_VALUE);
     }
 
     /** Deletes a version or delete marker. The key's file may then be gone, so look the key up again. */

@@ -21,7 +21,8 @@ import apidrive.object.PartList;
  * @param space  number of its space
  * @param result empty while the upload is unfinished
  */
-public record Multipart(int space, UUID id, ObjectKey key, Settings settings, Optional<Result> result) {
+public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Settings settings,
+        Optional<Result> result) {
     /**
      * The properties of the object, which the client sends when it starts the upload.
      *

@@ -31,13 +31,15 @@ public final class MultipartRows {
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?::uuid)""";
     private static final String FIND = """
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
-                   is_full_checksum, entity_tag, version_id, checksum::text
+                   is_full_checksum, entity_tag, version_id, checksum::text, multipart_upload.created_at
               FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid)""";
     private static final String RENEW =
             "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
     private static final String EXPIRE =
             "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ? AND ends_at > ?";
+    private static final String EXPIRE_OLD =
+            EXPIRE + " AND starts_with(key, ?) AND created_at < ? AND entity_tag IS NULL";
     private static final String SET_RESULT = """
             UPDATE directory.multipart_upload SET entity_tag = ?, version_id = ?, checksum = ?::jsonb
              WHERE space = ? AND upload = ?""";
@@ -91,6 +93,12 @@ public final class MultipartRows {
     /** Ends the uploads of a bucket now; {@link MultipartCleanupJob} then deletes them. */
     static void expire(Change change, int space, String bucket) throws SQLException {
         Sql.run(change.connection(), EXPIRE, change.now(), space, bucket, change.now());
+    }
+
+    /** Ends the unfinished uploads of a bucket that have this prefix, and were started before a time. */
+    static void expireOld(Change change, int space, String bucket, String prefix, Instant startedBefore)
+            throws SQLException {
+        Sql.run(change.connection(), EXPIRE_OLD, change.now(), space, bucket, change.now(), prefix, startedBefore);
     }
 
     static void setResult(Connection connection, Multipart upload, Multipart.Result result) throws SQLException {
@@ -160,6 +168,7 @@ public final class MultipartRows {
                 : Optional.of(new Multipart.Result(row.getString("entity_tag"), row.getString("version_id"),
                 FileRows.metadata(row.getString("checksum"))));
         return new Multipart(space, id,
-                new ObjectKey(row.getString("name"), row.getString("bucket"), row.getString("key")), settings, result);
+                new ObjectKey(row.getString("name"), row.getString("bucket"), row.getString("key")),
+                Instants.instant(row, "created_at"), settings, result);
     }
 }

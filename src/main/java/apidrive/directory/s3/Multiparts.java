@@ -67,7 +67,7 @@ public final class Multiparts {
             if (MultipartRows.countUnfinished(change.connection(), space) >= most) {
                 throw QUOTA_EXCEEDED.because("a space has at most " + most + " unfinished uploads");
             }
-            Multipart upload = new Multipart(space, UUID.randomUUID(), key, settings, Optional.empty());
+            Multipart upload = new Multipart(space, UUID.randomUUID(), key, change.now(), settings, Optional.empty());
             MultipartRows.insert(change, upload);
             return upload;
         });

@@ -274,16 +274,17 @@ class MultipartsTest {
     }
 
     private Multipart.Part put(Multipart upload, int number, long size) {
-        return uploads.putPart(upload, CALLER, number, draft(size, Optional.empty()), Map.of());
+        return uploads.putPart(upload, CALLER, number, draft(directory, size, Optional.empty()), Map.of());
     }
 
     private Optional<Multipart.Result> complete(Multipart upload, Multipart.Part... parts) {
-        VersionDraft list = draft(Stream.of(parts).mapToLong(Multipart.Part::size).sum(), Optional.of("tag"));
+        VersionDraft list =
+                draft(directory, Stream.of(parts).mapToLong(Multipart.Part::size).sum(), Optional.of("tag"));
         return uploads.complete(new Multiparts.WithParts(upload, List.of(parts)), CALLER, list, Map.of(),
                 Precondition.NONE);
     }
 
-    private VersionDraft draft(long size, Optional<String> tag) {
+    static VersionDraft draft(Directory directory, long size, Optional<String> tag) {
         ObjectDigests digests = new ObjectDigests("0".repeat(40), "0".repeat(64), "0".repeat(128));
         return new VersionDraft(directory.newPin(),
                 new StoredObject(Digest.of(new byte[1]), size, digests, Label.NONE),
