@@ -20,6 +20,7 @@
       <item name="WebDAV" href="webdav.html"/>
       <item name="S3" href="s3.html"/>
       <item name="Object lock" href="s3-object-lock.html"/>
+      <item name="S3 lifecycle rules" href="s3-lifecycle.html"/>
       <item name="Clouds" href="clouds.html"/>
       <item name="Sharing" href="sharing.html"/>
       <item name="Desktop members" href="members.html"/>

@@ -3,6 +3,7 @@ package apidrive.app;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.api.admin.drive.ChangeLogResource;
@@ -51,6 +52,8 @@ import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyDeletions;
 import apidrive.directory.s3.KeyListing;
 import apidrive.directory.s3.Keys;
+import apidrive.directory.s3.LifecycleJob;
+import apidrive.directory.s3.Lifecycles;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.share.Links;
@@ -103,9 +106,10 @@ final class DriveModule implements AutoCloseable {
         this.context = context;
         this.access = access;
         this.responder = objects.responder();
-        this.directory = new Directory(database, () -> context.directory().connection().identity().id(),
-                context.clock(), config.directory().restoreWindow(), network::requireUniqueIdentity,
-                new PublicLimit(objects.owners()));
+        Function<Database, Directory> directoryOn = tables -> new Directory(tables,
+                () -> context.directory().connection().identity().id(), context.clock(),
+                config.directory().restoreWindow(), network::requireUniqueIdentity, new PublicLimit(objects.owners()));
+        this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
@@ -141,6 +145,7 @@ final class DriveModule implements AutoCloseable {
                 capacity::ifComplete)));
         jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
+        jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());
@@ -192,7 +197,8 @@ final class DriveModule implements AutoCloseable {
     private Protocol s3(Database database) {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
-                new Multiparts(directory, database), new BucketNotifications(database), responder);
+                new Multiparts(directory, database), new BucketNotifications(database),
+                new Lifecycles(directory, database), responder);
         return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
     }

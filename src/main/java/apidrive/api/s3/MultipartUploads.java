@@ -49,7 +49,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Answer answer = call.answer(root("InitiateMultipartUploadResult").add("UploadId", upload.id()));
         algorithm.ifPresent(chosen -> answer.with(ALGORITHM, chosen)
                 .with(ObjectHeaders.CHECKSUM_TYPE, isFull ? "FULL_OBJECT" : "COMPOSITE"));
-        return ObjectHeaders.withEncryption(answer);
+        return ObjectHeaders.withEncryption(new ExpiryHeaders(storage, call).add(answer, upload));
     }
 
     Answer abort() {
@@ -70,13 +70,14 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Multiparts.WithParts stored = withParts(after, limit + 1);
         Multipart upload = stored.upload().requireUnfinished();
         List<Multipart.Part> page = stored.parts().stream().limit(limit).toList();
-        return call.answer(root("ListPartsResult").add("UploadId", upload.id()).add(call.owner("Initiator"))
+        Answer answer = call.answer(root("ListPartsResult").add("UploadId", upload.id()).add(call.owner("Initiator"))
                 .add(call.owner("Owner")).add("StorageClass", Features.STANDARD).add("PartNumberMarker", after)
                 .add("NextPartNumberMarker", page.isEmpty() ? after : page.get(page.size() - 1).number())
                 .add("MaxParts", limit).add("IsTruncated", stored.parts().size() > limit)
                 .add("ChecksumAlgorithm", upload.settings().checksumAlgorithm())
                 .addAll(page.stream().map(part -> describe(XmlElement.of("Part").add("PartNumber", part.number()),
                         part).add("Size", part.size()))));
+        return new ExpiryHeaders(storage, call).add(answer, upload);
     }
 
     /**

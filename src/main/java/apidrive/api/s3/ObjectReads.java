@@ -54,7 +54,7 @@ record ObjectReads(S3Storage storage, S3Call call) {
     Answer read() {
         S3Request request = call.request();
         KeyVersion version = find();
-        Answer answer = ObjectHeaders.ofDownload(version);
+        Answer answer = new ExpiryHeaders(storage, call).add(ObjectHeaders.ofDownload(version), version);
         if (S3Conditions.of(request, "").isNotModified(version)) {
             return answer.status(SC_NOT_MODIFIED).without("Content-Type").without(Label.CONTENT_ENCODING);
         }

@@ -32,6 +32,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
                 ObjectHeaders.metadata(request));
         KeyVersion written = store(upload, () -> new KeyAttributes(tags, request.body().checksum()));
         Answer answer = Answer.of(SC_OK).with("ETag", ObjectHeaders.entityTag(written.file()));
+        new ExpiryHeaders(storage, call).add(answer, written);
         return ObjectHeaders.withChecksum(ObjectHeaders.withNewVersion(answer, written.id()),
                 written.attributes().checksum());
     }
@@ -44,6 +45,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         Answer answer = call.answer(MultipartChecksum.addWithType(XmlElement.root("CopyObjectResult")
                 .add("LastModified", copied.copy().storedAt())
                 .add("ETag", ObjectHeaders.entityTag(copied.copy().file())), copied.copy().attributes().checksum()));
+        new ExpiryHeaders(storage, call).add(answer, copied.copy());
         return CopySource.withVersion(ObjectHeaders.withNewVersion(answer, copied.copy().id()), copied.source());
     }
 

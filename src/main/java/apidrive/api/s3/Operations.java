@@ -26,6 +26,10 @@ final class Operations {
             case PUT_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).put();
             case DELETE_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).delete();
 
+            case GET_BUCKET_LIFECYCLE_CONFIGURATION -> new BucketLifecycle(storage, call).get();
+            case PUT_BUCKET_LIFECYCLE_CONFIGURATION -> new BucketLifecycle(storage, call).put();
+            case DELETE_BUCKET_LIFECYCLE -> new BucketLifecycle(storage, call).delete();
+
             case LIST_OBJECTS -> new ObjectListings(storage, call).listObjects();
             case LIST_OBJECT_VERSIONS -> new ObjectListings(storage, call).listVersions();
 

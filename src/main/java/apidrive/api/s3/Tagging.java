@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
@@ -49,6 +50,17 @@ record Tagging(S3Storage storage, S3Call call) {
     static Optional<String> ofBucket(XmlElement set) {
         return Optional.of(read(set, MAX_OF_BUCKET)).filter(tags -> !tags.isEmpty())
                 .map(tags -> document(tags).toXml());
+    }
+
+    /** Returns the tags among the conditions of a lifecycle rule. */
+    static Map<String, String> ofFilter(XmlElement conditions) {
+        return read(XmlElement.of("TagSet").addAll(conditions.children("Tag").stream()), MAX_OF_OBJECT);
+    }
+
+    /** Returns a {@code Tag} element for each tag, sorted by key. */
+    static Stream<XmlElement> describe(Map<String, String> tags) {
+        return new TreeMap<>(tags).entrySet().stream()
+                .map(tag -> XmlElement.of("Tag").add("Key", tag.getKey()).add("Value", tag.getValue()));
     }
 
     Answer getOfObject() {
@@ -99,8 +111,7 @@ record Tagging(S3Storage storage, S3Call call) {
     }
 
     private static XmlElement document(Map<String, String> tags) {
-        return XmlElement.root(ROOT).add(XmlElement.of("TagSet").addAll(new TreeMap<>(tags).entrySet().stream()
-                .map(tag -> XmlElement.of("Tag").add("Key", tag.getKey()).add("Value", tag.getValue()))));
+        return XmlElement.root(ROOT).add(XmlElement.of("TagSet").addAll(describe(tags)));
     }
 
     private static void add(Map<String, String> tags, String name, String value, int limit) {

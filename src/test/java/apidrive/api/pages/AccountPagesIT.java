@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,6 +24,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /** The pages for accounts, people and links in a real browser, on a node that is closed to the public. */
 class AccountPagesIT {
@@ -174,6 +177,34 @@ class AccountPagesIT {
         browser.assertFitsAndIsAccessible("account-sign-in");
         browser.type("password", "!", Keys.ENTER);
         browser.awaitText("My files");
+    }
+
+    @Test
+    void the_pages_show_what_a_lifecycle_rule_has_deleted_and_let_the_owner_remove_it() {
+        try (TestS3 s3 = TestS3.on(node, "lena")) {
+            s3.client().createBucket(create -> create.bucket("logs"));
+            s3.client().putObject(put -> put.bucket("logs").key("old.txt"), RequestBody.fromString("old"));
+            LifecycleRule rule = LifecycleRule.builder().id("tidy").status("Enabled")
+                    .filter(filter -> filter.prefix("old")).expiration(when -> when.date(Instant.EPOCH)).build();
+            s3.client().putBucketLifecycleConfiguration(put -> put.bucket("logs")
+                    .lifecycleConfiguration(configuration -> configuration.rules(rule)));
+            Awaitility.await().until(() -> s3.client().listObjectsV2(list -> list.bucket("logs")).keyCount() == 0);
+            s3.person().ok("DELETE", "/api/drive/account/credentials/" + s3.key().accessKeyId() + "?suspend=true");
+        }
+        open("/account/#review");
+        browser.type("name", "lena", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+        browser.awaitText("“old…”: deletes files on and after 1970-01-01");
+        browser.assertFitsAndIsAccessible("account-review-lifecycle");
+        browser.click("Remove: Lifecycle rules of lena/logs");
+        browser.click("Remove");
+        browser.awaitText("Nothing is left to review");
+
+        browser.size(1280, 900);
+        open("/drive/#files/lena/logs/");
+        browser.click("Activity");
+
+        browser.awaitText("The lifecycle rule “tidy” deleted “old.txt”");
+        browser.screenshot("drive-activity-lifecycle");
     }
 
     @Test

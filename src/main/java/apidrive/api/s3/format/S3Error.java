@@ -22,6 +22,7 @@ public enum S3Error {
     MALFORMED_XML(400, "MalformedXML"),
     METHOD_NOT_ALLOWED(405, "MethodNotAllowed"),
     NO_SUCH_KEY(404, "NoSuchKey"),
+    NO_SUCH_LIFECYCLE_CONFIGURATION(404, "NoSuchLifecycleConfiguration"),
     NO_SUCH_TAG_SET(404, "NoSuchTagSet"),
     NO_SUCH_VERSION(404, "NoSuchVersion"),
     NOT_IMPLEMENTED(501, "NotImplemented"),

@@ -31,6 +31,10 @@ public enum Operation {
     PUT_BUCKET_ENCRYPTION("PUT", "/bucket?encryption"),
     DELETE_BUCKET_ENCRYPTION("DELETE", "/bucket?encryption"),
 
+    GET_BUCKET_LIFECYCLE_CONFIGURATION("GET", "/bucket?lifecycle"),
+    PUT_BUCKET_LIFECYCLE_CONFIGURATION("PUT", "/bucket?lifecycle"),
+    DELETE_BUCKET_LIFECYCLE("DELETE", "/bucket?lifecycle"),
+
     LIST_OBJECTS("GET", "/bucket"),
     LIST_OBJECT_VERSIONS("GET", "/bucket?versions"),
 

@@ -1,0 +1,71 @@
+package apidrive.api.s3;
+
+import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.api.s3.format.S3Error;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.directory.s3.LifecycleRule;
+import apidrive.directory.s3.LifecycleRule.Current;
+import apidrive.directory.s3.LifecycleRule.Filter;
+import apidrive.directory.s3.LifecycleRule.Noncurrent;
+import apidrive.http.Answer;
+
+/** Answers {@code ?lifecycle}, and tells clients when their objects and uploads expire. */
+record BucketLifecycle(S3Storage storage, S3Call call) {
+    private static final String ROOT = "LifecycleConfiguration";
+    /** Concerns only transitions. But after setting rules, Terraform waits until a read returns this default. */
+    private static final String MINIMUM_SIZE = "x-amz-transition-default-minimum-object-size";
+    private static final String DEFAULT_MINIMUM_SIZE = "all_storage_classes_128K";
+
+    Answer get() {
+        List<LifecycleRule> rules = storage.lifecycles().get(call.space(), call.bucket(), call.caller());
+        if (rules.isEmpty()) {
+            throw S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION.because("The bucket has no lifecycle rules.");
+        }
+        return call.answer(XmlElement.root(ROOT).addAll(rules.stream().map(BucketLifecycle::describe)))
+                .with(MINIMUM_SIZE, DEFAULT_MINIMUM_SIZE);
+    }
+
+    Answer put() {
+        storage.lifecycles().set(call.space(), call.bucket(), call.caller(), LifecycleReader.read(call.xml(ROOT)));
+        return Answer.of(SC_OK).with(MINIMUM_SIZE, DEFAULT_MINIMUM_SIZE);
+    }
+
+    Answer delete() {
+        storage.lifecycles().set(call.space(), call.bucket(), call.caller(), List.of());
+        return Answer.of(SC_NO_CONTENT);
+    }
+
+    private static XmlElement describe(LifecycleRule rule) {
+        Filter filter = rule.filter();
+        XmlElement xml = XmlElement.of("Rule").add("ID", rule.id())
+                .add(filter.isBarePrefix() ? XmlElement.of("Prefix").withText(filter.prefix().orElseThrow())
+                        : describe(filter))
+                .add("Status", rule.isEnabled() ? "Enabled" : "Disabled");
+        if (!rule.current().equals(Current.NEVER)) {
+            xml.add(XmlElement.of("Expiration").add("Days", rule.current().days()).add("Date", rule.current().date())
+                    .add("ExpiredObjectDeleteMarker", rule.current().removesMarkers()));
+        }
+        if (!rule.noncurrent().equals(Noncurrent.NEVER)) {
+            xml.add(XmlElement.of("NoncurrentVersionExpiration").add("NoncurrentDays", rule.noncurrent().days())
+                    .add("NewerNoncurrentVersions", rule.noncurrent().keptVersions()));
+        }
+        rule.uploadDays().ifPresent(days ->
+                xml.add(XmlElement.of("AbortIncompleteMultipartUpload").add("DaysAfterInitiation", days)));
+        return xml;
+    }
+
+    private static XmlElement describe(Filter filter) {
+        boolean needsAnd = filter.tags().size() + Stream.of(filter.prefix(), filter.largerThan(), filter.smallerThan())
+                .filter(Optional::isPresent).count() > 1;
+        XmlElement conditions = XmlElement.of(needsAnd ? "And" : "Filter").add("Prefix", filter.prefix())
+                .addAll(Tagging.describe(filter.tags())).add("ObjectSizeGreaterThan", filter.largerThan())
+                .add("ObjectSizeLessThan", filter.smallerThan());
+        return needsAnd ? XmlElement.of("Filter").add(conditions) : conditions;
+    }
+}
