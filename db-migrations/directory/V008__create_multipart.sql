@@ -18,6 +18,7 @@ CREATE TABLE directory.multipart_upload (
     version_id         text,
     checksum           jsonb,
     credential         uuid,
+    acl                text             NOT NULL DEFAULT 'private',
     CHECK (num_nulls(entity_tag, version_id, checksum) IN (0, 3)),
     PRIMARY KEY (space, upload)
 );
@@ -42,6 +43,7 @@ COMMENT ON COLUMN directory.multipart_upload.is_full_checksum IS
     'Whether the checksum of the object covers its bytes; false: it covers the checksums of the parts';
 COMMENT ON COLUMN directory.multipart_upload.credential IS
     'Access key that started the upload, which may have been deleted since; a limited key sees only its own uploads';
+COMMENT ON COLUMN directory.multipart_upload.acl IS 'Canned ACL that the client gave';
 COMMENT ON COLUMN directory.multipart_upload.created_at IS 'When the upload was started';
 COMMENT ON COLUMN directory.multipart_upload.ends_at IS 'When the upload is deleted; postponed by each part';
 COMMENT ON COLUMN directory.multipart_upload.entity_tag IS 'ETag of the object; null: the upload is unfinished';

@@ -19,6 +19,7 @@
       <item name="Command line" href="command-line.html"/>
       <item name="WebDAV" href="webdav.html"/>
       <item name="S3" href="s3.html"/>
+      <item name="Public buckets" href="s3-access.html"/>
       <item name="Object lock" href="s3-object-lock.html"/>
       <item name="S3 lifecycle rules" href="s3-lifecycle.html"/>
       <item name="Clouds" href="clouds.html"/>

@@ -29,6 +29,9 @@ import apidrive.directory.Listing;
 import apidrive.directory.RowCountJob;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
+import apidrive.directory.access.BucketAccess;
+import apidrive.directory.access.BucketGuests;
+import apidrive.directory.access.BucketNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.JobLock;
@@ -197,8 +200,9 @@ final class DriveModule implements AutoCloseable {
     private Protocol s3(Database database) {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
-                new Multiparts(directory, database), new BucketNotifications(database),
-                new Lifecycles(directory, database), responder);
+                new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
+                new BucketGuests(database), new BucketNotifications(database), new Lifecycles(directory, database),
+                responder);
         return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
     }

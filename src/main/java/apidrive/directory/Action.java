@@ -30,7 +30,7 @@ public enum Action {
     SHARE, ANNOTATE, TAG,
     /** Renames or deletes a tag on all entries that have it. */
     RETAG,
-    /** Sets the versioning or the lifecycle rules of a bucket. In the log, any change of its settings. */
+    /** Changes a setting of a bucket, or the ACL of an object. In the log, any change of its settings. */
     CONFIGURE,
     /** Runs steps of a rewind. In the log, its start. */
     REWIND;

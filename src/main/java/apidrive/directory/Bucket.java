@@ -29,11 +29,15 @@ public record Bucket(int space, long entry, Versioning versioning, boolean hasLi
         return require(connection, PathLookup.find(connection, path(space, name), caller), right);
     }
 
-    /** Finds a bucket in which the caller may see the keys that begin with its {@link #keyPrefix}. */
+    /**
+     * Finds a bucket in which the caller may see the keys that begin with its {@link #keyPrefix}. A guest has been
+     * admitted to one operation there, and may see that the bucket exists.
+     */
     public static Bucket requireVisible(Connection connection, String space, String name, Caller caller)
             throws SQLException {
         FilePath folder = path(space, name).resolve(keyPrefix(space, name, caller));
-        return require(connection, PathLookup.find(connection, folder, caller), Right.SEE);
+        Found found = PathLookup.find(connection, folder, caller);
+        return caller.isGuest() && found.exists() ? of(connection, found) : require(connection, found, Right.SEE);
     }
 
     /** Finds a bucket like {@link #requireVisible}; for a guest, one in which it may list this prefix. */

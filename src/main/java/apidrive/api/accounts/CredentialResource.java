@@ -97,8 +97,9 @@ public final class CredentialResource {
 
     private CredentialLimit limit(Fields fields, Credential.Kind kind, Caller owner) {
         String space = fields.text("Space").orElse(owner.name());
-        if (kind == Credential.Kind.ACCESS_KEY && !space.equals(owner.name())) {
-            throw MALFORMED.because("S3 serves only your own space; for another space, create an app password");
+        if (kind == Credential.Kind.ACCESS_KEY && !limits.isMember(space, owner)) {
+            throw MALFORMED.because("an access key is for your own space or that of your group; for another space, "
+                    + "create an app password");
         }
         Optional<String> path = fields.text("Path").or(() -> fields.text("Space").map(any -> ""));
         return new CredentialLimit(path.map(text -> limits.require(FilePath.parse(space, text).asFolder(), owner)),

@@ -13,6 +13,7 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.directory.Bucket;
+import apidrive.directory.access.CannedAcl;
 import apidrive.directory.s3.BucketSettings;
 import apidrive.http.Answer;
 
@@ -25,12 +26,17 @@ record BucketOperations(S3Storage storage, S3Call call) {
     /** Creating a bucket that exists changes nothing. */
     Answer create() {
         Map<BucketSettings.Name, String> settings = call.document().length == 0 ? Map.of() : readSettings();
+        CannedAcl acl = Acls.ofHeader(call.request());
+        Optional<String> ownership = call.request().header("x-amz-object-ownership").map(BucketPolicies::ownership);
         if (!BucketName.isHostName(call.bucket()) && !exists()) {
             throw BucketName.invalid();
         }
         if (storage.buckets().create(call.space(), call.bucket(), call.caller())) {
             settings.forEach((name, value) ->
                     storage.settings().set(call.space(), call.bucket(), call.caller(), name, Optional.of(value)));
+            setAccess(acl, ownership);
+        } else if (acl.isPublic() && acl != storage.access().get(call.space(), call.bucket(), call.caller()).acl()) {
+            throw S3Error.BUCKET_ALREADY_OWNED.because("You have this bucket, with another ACL; use PutBucketAcl.");
         }
         return Answer.of(SC_OK).with("Location", "/" + call.bucket());
     }
@@ -70,6 +76,16 @@ record BucketOperations(S3Storage storage, S3Call call) {
         }
         storage.buckets().setVersioning(call.space(), call.bucket(), call.caller(), status.equals("Enabled"));
         return Answer.of(SC_OK);
+    }
+
+    /** If this is refused, the new bucket stays private. */
+    private void setAccess(CannedAcl acl, Optional<String> ownership) {
+        if (acl.isPublic()) {
+            storage.access().setAcl(call.space(), call.bucket(), call.caller(), acl);
+        }
+        if (ownership.isPresent()) {
+            storage.access().setOwnership(call.space(), call.bucket(), call.caller(), ownership);
+        }
     }
 
     private boolean exists() {

@@ -11,14 +11,15 @@ import apidrive.api.s3.request.Operation;
 import apidrive.common.wire.HeaderText;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.ObjectKey;
+import apidrive.drive.Drive;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
 
-/** The source of CopyObject or UploadPartCopy, with its conditions. */
-record CopySource(ObjectKey key, Optional<String> versionId, S3Conditions conditions) {
+/** The source of CopyObject or UploadPartCopy, with its conditions and the sender's drive in its bucket. */
+record CopySource(ObjectKey key, Optional<String> versionId, S3Conditions conditions, Drive drive) {
     private static final Pattern PATH = Pattern.compile("(?s)/?([^/]+)/(.+)");
 
-    /** Reads the headers of the request. Throws MALFORMED. */
+    /** Reads the headers of the request. Throws MALFORMED and FORBIDDEN. */
     static CopySource of(S3Call call) {
         String header = call.request().header(Operation.COPY_SOURCE).orElseThrow();
         String[] pathAndVersion = HeaderText.decode(header).split("\\?versionId=", 2);
@@ -26,8 +27,10 @@ record CopySource(ObjectKey key, Optional<String> versionId, S3Conditions condit
         if (!path.matches()) {
             throw MALFORMED.because(Operation.COPY_SOURCE + " must have the form bucket/key");
         }
-        return new CopySource(call.key(path.group(1), path.group(2)), Stream.of(pathAndVersion).skip(1).findFirst(),
-                S3Conditions.of(call.request(), Operation.COPY_SOURCE + "-"));
+        Optional<String> versionId = Stream.of(pathAndVersion).skip(1).findFirst();
+        BucketResolver.Target target = call.resolver().source(path.group(1), path.group(2), versionId.isPresent());
+        return new CopySource(new ObjectKey(target.space(), path.group(1), path.group(2)), versionId,
+                S3Conditions.of(call.request(), Operation.COPY_SOURCE + "-"), target.drive());
     }
 
     /** Adds the id of the version that was copied, unless its bucket never had versioning. */

@@ -68,6 +68,10 @@ final class ErrorAnswers {
             case BUCKET_NOT_FOUND -> "NoSuchBucket";
             case UPLOAD_NOT_FOUND -> "NoSuchUpload";
             case CHUNK_NOT_FOUND, CHUNK_DAMAGED, OBJECT_NOT_FOUND -> "InternalError";  // the key exists
+            case NAME_TAKEN -> "BucketAlreadyExists";
+            case MALFORMED_POLICY -> "MalformedPolicy";
+            case ACLS_DISABLED -> "AccessControlListNotSupported";
+            case ACL_IN_USE -> "InvalidBucketAclWithObjectOwnership";
             case FOLDER_NOT_EMPTY -> "BucketNotEmpty";
             default -> code(problem.status());
         };

@@ -45,7 +45,8 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         boolean isFull = isFullChecksum(algorithm);
         Multipart upload = storage.multiparts().start(call.key(), call.caller(),
                 new Multipart.Settings(ObjectHeaders.label(request), ObjectHeaders.metadata(request),
-                        Tagging.ofHeader(request), algorithm.map(ChecksumAlgorithm::name), isFull));
+                        Tagging.ofHeader(request), algorithm.map(ChecksumAlgorithm::name), isFull,
+                        Acls.ofHeader(request)));
         Answer answer = call.answer(root("InitiateMultipartUploadResult").add("UploadId", upload.id()));
         algorithm.ifPresent(chosen -> answer.with(ALGORITHM, chosen)
                 .with(ObjectHeaders.CHECKSUM_TYPE, isFull ? "FULL_OBJECT" : "COMPOSITE"));

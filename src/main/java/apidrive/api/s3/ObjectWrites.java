@@ -14,14 +14,20 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
+import apidrive.directory.access.CannedAcl;
 import apidrive.directory.s3.KeyAttributes;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Keys;
 import apidrive.directory.s3.ObjectKey;
+import apidrive.drive.Drive;
 import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
+import apidrive.object.BlockStream;
+import apidrive.object.read.RangeReader;
 
 /** Answers PutObject and CopyObject. */
 record ObjectWrites(S3Storage storage, S3Call call) {
@@ -30,7 +36,8 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         Map<String, String> tags = Tagging.ofHeader(request);
         Upload upload = new Upload(request.body(), request.body().length().orElse(-1), ObjectHeaders.label(request),
                 ObjectHeaders.metadata(request));
-        KeyVersion written = store(upload, () -> new KeyAttributes(tags, request.body().checksum()));
+        CannedAcl acl = Acls.ofHeader(request);
+        KeyVersion written = store(upload, () -> new KeyAttributes(tags, request.body().checksum(), acl));
         Answer answer = Answer.of(SC_OK).with("ETag", ObjectHeaders.entityTag(written.file()));
         new ExpiryHeaders(storage, call).add(answer, written);
         return ObjectHeaders.withChecksum(ObjectHeaders.withNewVersion(answer, written.id()),
@@ -38,9 +45,10 @@ record ObjectWrites(S3Storage storage, S3Call call) {
     }
 
     Answer copy() throws IOException {
-        Keys.Copy copy = parseCopy();
-        Optional<Keys.Copied> ofFolder = copyFolder(copy);
-        Keys.Copied copied = ofFolder.orElseGet(() ->
+        CopySource source = CopySource.of(call);
+        Keys.Copy copy = parseCopy(source);
+        Optional<Keys.Copied> stored = copyBytes(copy, source.drive());
+        Keys.Copied copied = stored.orElseGet(() ->
                 storage.keys().copy(copy, call.key(), call.caller(), S3Conditions.ofWrite(call.request())));
         Answer answer = call.answer(MultipartChecksum.addWithType(XmlElement.root("CopyObjectResult")
                 .add("LastModified", copied.copy().storedAt())
@@ -49,9 +57,8 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         return CopySource.withVersion(ObjectHeaders.withNewVersion(answer, copied.copy().id()), copied.source());
     }
 
-    private Keys.Copy parseCopy() {
+    private Keys.Copy parseCopy(CopySource source) {
         S3Request request = call.request();
-        CopySource source = CopySource.of(call);
         boolean replaces = isReplaced("x-amz-metadata-directive");
         boolean replacesTags = isReplaced("x-amz-tagging-directive");
         if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags
@@ -61,7 +68,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         return new Keys.Copy(source.key(), source.versionId(), source::require,
                 replaces ? Optional.of(ObjectHeaders.label(request)) : Optional.empty(),
                 replaces ? Optional.of(ObjectHeaders.metadata(request)) : Optional.empty(),
-                replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty());
+                replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty(), Acls.ofHeader(request));
     }
 
     private boolean isReplaced(String header) {
@@ -72,21 +79,39 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         return directive.equals("REPLACE");
     }
 
-    /** Writes an empty object if the source is a folder, which has no content to share. */
-    private Optional<Keys.Copied> copyFolder(Keys.Copy copy) throws IOException {
-        if (!copy.source().key().endsWith("/")) {
+    /**
+     * Stores the bytes again if the copy cannot share them: a folder has no content, and each space has its own. The
+     * tags of another space's object stay there. Returns empty for all other sources.
+     */
+    private Optional<Keys.Copied> copyBytes(Keys.Copy copy, Drive from) throws IOException {
+        boolean isSameSpace = copy.source().space().equals(call.space());
+        if (isSameSpace && !copy.source().key().endsWith("/")) {
             return Optional.empty();
         }
-        Optional<KeyVersion> source = storage.keys().find(copy.source(), copy.versionId(), call.caller());
-        copy.check().accept(source);
-        KeyVersion folder = source.orElseThrow();
-        if (folder.file().isPresent()) {
+        Optional<KeyVersion> found = storage.keys().find(copy.source(), copy.versionId(), from.caller());
+        copy.check().accept(found);
+        KeyVersion source = found.orElseThrow();
+        if (isSameSpace && source.file().isPresent()) {
             return Optional.empty();
         }
-        Upload empty = new Upload(InputStream.nullInputStream(), 0, copy.label().orElse(ObjectHeaders.label(folder)),
-                copy.metadata().orElse(Map.of()));
-        return Optional.of(new Keys.Copied(folder,
-                store(empty, () -> new KeyAttributes(copy.tags().orElse(Map.of()), Map.of()))));
+        try (InputStream bytes = open(source, copy.source(), from)) {
+            Upload upload = new Upload(bytes, source.size(), copy.label().orElse(ObjectHeaders.label(source)),
+                    copy.metadata().or(() -> source.file().map(FileVersion::metadata)).orElse(Map.of()));
+            return Optional.of(new Keys.Copied(source, store(upload, () ->
+                    new KeyAttributes(copy.tags().orElse(Map.of()), Map.of(), copy.acl()))));
+        }
+    }
+
+    private InputStream open(KeyVersion source, ObjectKey key, Drive from) {
+        if (source.size() == 0) {
+            return InputStream.nullInputStream();
+        }
+        RangeReader bytes = from.open(key.path(), source.file().orElseThrow()).openRange(0, source.size());
+        RequestScope.onEnd(bytes::close);
+        return new BlockStream(() -> {
+            call.slow().keepAlive(() -> ObjectHeaders.withEncryption(Answer.of(SC_OK)));
+            return bytes.next();
+        });
     }
 
     /** Gets the attributes after the bytes, because the checksum may be in a trailer. */

@@ -55,8 +55,21 @@ final class Operations {
             case PUT_OBJECT_TAGGING -> new Tagging(storage, call).putOfObject();
             case DELETE_OBJECT_TAGGING -> new Tagging(storage, call).deleteOfObject();
 
-            case GET_BUCKET_ACL, GET_OBJECT_ACL -> new Acls(storage, call).get();
-            case PUT_BUCKET_ACL, PUT_OBJECT_ACL -> new Acls(storage, call).put();
+            case GET_BUCKET_POLICY -> new BucketPolicies(storage, call).getPolicy();
+            case PUT_BUCKET_POLICY -> new BucketPolicies(storage, call).putPolicy();
+            case DELETE_BUCKET_POLICY -> new BucketPolicies(storage, call).deletePolicy();
+            case GET_BUCKET_POLICY_STATUS -> new BucketPolicies(storage, call).getStatus();
+            case GET_PUBLIC_ACCESS_BLOCK -> new BucketPolicies(storage, call).getBlock();
+            case PUT_PUBLIC_ACCESS_BLOCK -> new BucketPolicies(storage, call).putBlock();
+            case DELETE_PUBLIC_ACCESS_BLOCK -> new BucketPolicies(storage, call).deleteBlock();
+            case GET_BUCKET_OWNERSHIP_CONTROLS -> new BucketPolicies(storage, call).getOwnership();
+            case PUT_BUCKET_OWNERSHIP_CONTROLS -> new BucketPolicies(storage, call).putOwnership();
+            case DELETE_BUCKET_OWNERSHIP_CONTROLS -> new BucketPolicies(storage, call).deleteOwnership();
+
+            case GET_BUCKET_ACL -> new Acls(storage, call).getOfBucket();
+            case PUT_BUCKET_ACL -> new Acls(storage, call).putOfBucket();
+            case GET_OBJECT_ACL -> new Acls(storage, call).getOfObject();
+            case PUT_OBJECT_ACL -> new Acls(storage, call).putOfObject();
         };
     }
 }

@@ -25,11 +25,11 @@ record PartCopy(S3Storage storage, S3Call call) {
 
     Answer copy() throws IOException {
         CopySource from = CopySource.of(call);
-        KeyVersion source = from.require(storage.keys().find(from.key(), from.versionId(), call.caller()));
+        KeyVersion source = from.require(storage.keys().find(from.key(), from.versionId(), from.drive().caller()));
         ByteRanges.Span span = call.request().header(Operation.COPY_SOURCE + "-range")
                 .map(range -> span(range, source.size())).orElse(new ByteRanges.Span(0, source.size() - 1));
         FileVersion file = source.file().orElseThrow(() -> MALFORMED.because("the source is a folder"));
-        try (RangeReader bytes = call.drive().open(from.key().path(), file).openRange(span.first(), span.last() + 1)) {
+        try (RangeReader bytes = from.drive().open(from.key().path(), file).openRange(span.first(), span.last() + 1)) {
             Multipart.Part part = new MultipartUploads(storage, call).store(new BlockStream(() -> {
                 call.slow().keepAlive(() -> withHeaders(Answer.of(SC_OK), source));
                 return bytes.next();

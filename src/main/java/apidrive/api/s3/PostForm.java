@@ -32,8 +32,8 @@ import apidrive.http.form.Form;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /**
- * A presigned POST. Its signature and policy are checked before its file is streamed. Fields after the file are
- * ignored, as at AWS.
+ * A POST form, presigned or anonymous. Any signature and policy are checked before its file is streamed. Fields after
+ * the file are ignored, as at AWS.
  *
  * @param fields by their names in lower case
  */
@@ -55,7 +55,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
         FilePart file = form.file().orElseThrow(() -> MALFORMED.because("the form has no file"));
         Map<String, String> fields = new HashMap<>();
         form.document().members().forEach((name, text) -> fields.put(name.toLowerCase(Locale.ROOT), text.toString()));
-        Identity identity = signatures.checkForm(fields);
+        Optional<Identity> identity = signatures.checkForm(fields);
         String key = fields.getOrDefault("key", "")
                 .replaceFirst("\\$\\{filename}", Matcher.quoteReplacement(file.fileName().orElse("")));
         if (key.isEmpty()) {
@@ -63,9 +63,12 @@ record PostForm(Map<String, String> fields, S3Request request) {
         }
         fields.put("key", key);
         fields.put("bucket", head.bucket());
-        PostPolicy policy = PostPolicy.parse(fields.get("policy"));
-        policy.check(fields, now);
-        InputStream bytes = new SizeLimit(file.bytes(), policy.minBytes(), policy.maxBytes());
+        InputStream bytes = file.bytes();
+        if (identity.isPresent()) {
+            PostPolicy policy = PostPolicy.parse(fields.get("policy"));
+            policy.check(fields, now);
+            bytes = new SizeLimit(bytes, policy.minBytes(), policy.maxBytes());
+        }
         body.max = Long.MAX_VALUE;
         Map<String, String> headers = headers(fields);
         return new PostForm(fields, new S3Request(identity, "PUT", head.bucket(), key, headers, Map.of(),

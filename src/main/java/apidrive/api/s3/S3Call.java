@@ -11,13 +11,14 @@ import apidrive.drive.Drive;
 import apidrive.http.Answer;
 
 /**
- * An authenticated request.
+ * A request whose sender may use its bucket.
  *
  * @param document the verified body, unless it is the content of an object or a part
- * @param space    the space whose top folders are the caller's buckets
+ * @param space    the space of the request's bucket; without a bucket, that of the key
  * @param url      the URL that the client used, without its query
  */
-record S3Call(S3Request request, byte[] document, Drive drive, String space, String url, SlowAnswer slow) {
+record S3Call(S3Request request, byte[] document, Drive drive, String space, String url, SlowAnswer slow,
+        BucketResolver resolver) {
     Caller caller() {
         return drive.caller();
     }

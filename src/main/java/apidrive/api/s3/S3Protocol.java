@@ -92,30 +92,33 @@ public final class S3Protocol implements Protocol {
     }
 
     private S3Request authenticate(HttpServletRequest http, RequestHead head) throws IOException {
-        Signatures.Signer signer = signatures.check(head);
+        Optional<Signatures.Signer> signer = signatures.check(head);
         Map<String, String> ofBody = head.allHeaders();
         if (head.method().equals("POST") && !head.key().isEmpty()) {  // the checksum of a whole multipart upload
             ofBody.keySet().removeIf(name -> name.startsWith("x-amz-checksum-"));
         }
-        return new S3Request(signer.identity(), head.method(), head.bucket(), head.key(), head.allHeaders(),
-                head.parameters(), VerifiedBody.of(http.getInputStream(), ofBody, signer.chunks()));
+        return new S3Request(signer.map(Signatures.Signer::identity), head.method(), head.bucket(), head.key(),
+                head.allHeaders(), head.parameters(),
+                VerifiedBody.of(http.getInputStream(), ofBody, signer.flatMap(Signatures.Signer::chunks)));
     }
 
     private Answer execute(HttpServletRequest http, S3Request request, SlowAnswer slow) throws IOException {
-        keys.recordUse(request.identity());
+        request.identity().ifPresent(keys::recordUse);
         Operation operation = Operation.of(request);
         Features.check(request);
         BucketName.requireUsable(operation, request.bucket());
-        Caller caller = authenticator.caller(http, Optional.of(request.identity()), Optional.empty());
+        Caller caller = authenticator.caller(http, request.identity(), Optional.empty());
+        BucketResolver resolver = new BucketResolver(storage, request, caller, sender -> drives.of(sender, http));
+        BucketResolver.Target target = resolver.target(operation);
         String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
         LargeBodies.Use<Answer> run = document -> Operations.run(operation, storage,
-                new S3Call(request, document, drives.of(caller, http), request.identity().name(), url, slow));
+                new S3Call(request, document, target.drive(), target.space(), url, slow, resolver));
         try {
             // Any other body is read first, because its digests are checked at its end.
             boolean isStreamed = operation.isUpload() && request.body().length().orElse(-1) != 0;
             return isStreamed ? run.of(new byte[0]) : bodies.read(request.body(), MAX_DOCUMENT_BYTES, run);
         } catch (ProblemException e) {
-            throw caller.limit().explain(e);
+            throw target.drive().caller().limit().explain(e);
         }
     }
 }

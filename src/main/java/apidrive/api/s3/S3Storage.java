@@ -1,5 +1,8 @@
 package apidrive.api.s3;
 
+import apidrive.directory.access.BucketAccess;
+import apidrive.directory.access.BucketGuests;
+import apidrive.directory.access.BucketNames;
 import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyDeletions;
@@ -12,6 +15,6 @@ import apidrive.http.download.ObjectResponder;
 
 /** What S3 asks the directory itself. {@code responder} limits concurrent downloads. */
 public record S3Storage(Buckets buckets, BucketSettings settings, Keys keys, KeyDeletions deletions,
-        KeyListing listing, Multiparts multiparts, BucketNotifications notifications, Lifecycles lifecycles,
-        ObjectResponder responder) {
+        KeyListing listing, Multiparts multiparts, BucketAccess access, BucketNames names, BucketGuests guests,
+        BucketNotifications notifications, Lifecycles lifecycles, ObjectResponder responder) {
 }

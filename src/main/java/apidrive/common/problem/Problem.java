@@ -13,6 +13,7 @@ public enum Problem {
     MALFORMED(400, "Malformed request"),
     MALFORMED_POLICY(400, "The bucket policy is malformed or not supported"),
     ACLS_DISABLED(400, "The bucket does not allow ACLs"),
+    ACL_IN_USE(400, "The bucket has an ACL"),
     NO_OBJECT_LOCK(400, "The bucket has no object lock"),
     INVALID_RETENTION(400, "Invalid retention period"),
     UNAUTHENTICATED(401, "Sign in first"),

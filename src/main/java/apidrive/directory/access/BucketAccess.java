@@ -1,6 +1,7 @@
 package apidrive.directory.access;
 
 import static apidrive.common.problem.Problem.ACLS_DISABLED;
+import static apidrive.common.problem.Problem.ACL_IN_USE;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
@@ -13,7 +14,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
-import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.log.EntryPath;
@@ -75,7 +75,11 @@ public record BucketAccess(Directory directory, Database database) {
 
     /** Replaces the ACL of the bucket, but not those of its objects. Throws ACLS_DISABLED. */
     public void setAcl(String space, String name, Caller caller, CannedAcl acl) {
-        change(space, name, caller, (share, before) -> setAcl(share, before, acl));
+        change(space, name, caller, (share, before) -> {
+            before.controls().requireAclsEnabled();
+            before.controls().require(acl);
+            replaceGrants(share, true, acl.grantsOfBucket(), acl.text());
+        });
     }
 
     /** Replaces or deletes the public access block. */
@@ -84,20 +88,16 @@ public record BucketAccess(Directory directory, Database database) {
                 new AccessControls(block, before.controls().ownership(), before.controls().allowsPublicBuckets())));
     }
 
-    /** Replaces or deletes the ownership controls. Throws ACLS_DISABLED if they would disable the bucket's ACL. */
+    /** Replaces or deletes the ownership controls. Throws ACL_IN_USE if they would disable the bucket's ACL. */
     public void setOwnership(String space, String name, Caller caller, Optional<String> ownership) {
-        change(space, name, caller, (share, before) -> setOwnership(share, before, ownership));
-    }
-
-    /** Sets the ACL and the ownership controls of a bucket that this change has created. */
-    public static void setUp(Change change, FilePath path, CannedAcl acl, Optional<String> ownership)
-            throws SQLException {
-        if (acl.isPublic()) {
-            change(change, path, (share, before) -> setAcl(share, before, acl));
-        }
-        if (ownership.isPresent()) {
-            change(change, path, (share, before) -> setOwnership(share, before, ownership));
-        }
+        change(space, name, caller, (share, before) -> {
+            AccessControls controls =
+                    new AccessControls(before.controls().block(), ownership, before.controls().allowsPublicBuckets());
+            if (controls.disablesAcls() && before.acl().isPublic()) {
+                throw ACL_IN_USE.because("the ACL of the bucket must be private before ACLs are disabled");
+            }
+            save(share, controls);
+        });
     }
 
     /** Claims the name of a bucket in the whole drive, and allows others nothing. */
@@ -106,35 +106,14 @@ public record BucketAccess(Directory directory, Database database) {
     }
 
     private void change(String space, String name, Caller caller, Step step) {
+        caller.limit().requireNone();
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
-            change(change, path, step);
+            Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
+            requireOwner(change.connection(), path, caller);
+            step.on(new BucketShare(change, path, bucket), read(change.connection(), bucket));
             change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));
         });
-    }
-
-    private static void change(Change change, FilePath path, Step step) throws SQLException {
-        Caller caller = change.caller();
-        caller.limit().requireNone();
-        Bucket bucket = Bucket.require(change.connection(), path.space(), path.name(), caller, Right.CHANGE);
-        requireOwner(change.connection(), path, caller);
-        step.on(new BucketShare(change, path, bucket), read(change.connection(), bucket));
-    }
-
-    private static void setAcl(BucketShare share, Settings before, CannedAcl acl) throws SQLException {
-        before.controls().requireAclsEnabled();
-        before.controls().require(acl);
-        replaceGrants(share, true, acl.grantsOfBucket(), acl.text());
-    }
-
-    private static void setOwnership(BucketShare share, Settings before, Optional<String> ownership)
-            throws SQLException {
-        AccessControls controls =
-                new AccessControls(before.controls().block(), ownership, before.controls().allowsPublicBuckets());
-        if (controls.disablesAcls() && before.acl().isPublic()) {
-            throw ACLS_DISABLED.because("the ACL of the bucket must be private before ACLs are disabled");
-        }
-        save(share, controls);
     }
 
     private static void save(BucketShare share, AccessControls controls) throws SQLException {

@@ -61,6 +61,10 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
     void open() throws SQLException {
         Connection connection = change.connection();
         Caller caller = change.caller();
+        if (caller.isGuest()) {  // adds only to what the owner has opened
+            lock().filter(Row::isActive).orElseThrow(() -> FORBIDDEN.because("the bucket has just been closed"));
+            return;
+        }
         change.require(Action.SHARE);
         if (!Shares.mayShare(connection, Shares.owner(connection, path), caller)) {
             throw FORBIDDEN.because("only the owner of a bucket can open it to others");

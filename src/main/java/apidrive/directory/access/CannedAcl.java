@@ -23,9 +23,8 @@ public enum CannedAcl {
     PUBLIC_READ_WRITE,
     /** For all accounts of the drive. */
     AUTHENTICATED_READ,
-    /** The same as {@link #PRIVATE}, because the owner of a bucket owns all its objects. */
+    /** This and the next are the same as {@link #PRIVATE}, because the owner of a bucket owns all its objects. */
     BUCKET_OWNER_READ,
-    /** The same as {@link #PRIVATE}, but also accepted where ACLs are disabled. */
     BUCKET_OWNER_FULL_CONTROL;
 
     /** The name in S3, such as {@code public-read}. */

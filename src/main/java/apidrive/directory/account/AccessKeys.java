@@ -18,7 +18,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 public final class AccessKeys {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final String STORE = "UPDATE directory.credential SET encrypted_secret = ? WHERE id = ?";
-    private static final String FIND = Credentials.BY_ID + " AND encrypted_secret IS NOT NULL";
+    /** A former member may still have a share in the group's space, but S3 would also show its earlier versions. */
+    private static final String FIND = Credentials.BY_ID + """
+
+            AND encrypted_secret IS NOT NULL AND (folder_space IS NULL OR folder_space = account.name OR EXISTS (
+                SELECT FROM directory.membership JOIN directory.account AS team ON team.account = group_id
+                 WHERE member = credential.account AND team.name = folder_space))""";
     private static final Duration USE_PRECISION = Duration.ofMinutes(1);
 
     /** An access key, and the client that a signature with it authenticates. */
@@ -50,7 +55,10 @@ public final class AccessKeys {
         });
     }
 
-    /** Returns a key; empty if it is unknown or has ended, its account is disabled, or the master key has changed. */
+    /**
+     * Returns a key; empty if it is unknown or has ended, its account is disabled or has left the key's group, or the
+     * master key has changed.
+     */
     public Optional<Key> find(String id) {
         return Optional.of(id).filter(ID.asMatchPredicate()).map(UUID::fromString)
                 .flatMap(uuid -> database.first(FIND, this::key, uuid)).flatMap(found -> found);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import apidrive.common.sql.Database;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
+import apidrive.directory.Spaces;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 
@@ -18,6 +19,11 @@ public record CredentialLimits(Database database) {
     public CredentialLimit.Folder require(FilePath path, Caller caller) {
         return find(path, caller).orElseThrow(() -> FILE_NOT_FOUND.because(
                 "there is no folder '" + path + "' in '" + path.space() + "'; create it first"));
+    }
+
+    /** Whether a space is the caller's own, or that of one of its groups. */
+    public boolean isMember(String space, Caller caller) {
+        return caller.account().isPresent() && new Spaces(database).of(caller.account().get()).contains(space);
     }
 
     /** Whether the folder of a limit has been renamed, moved or deleted, or the caller may no longer see it. */

@@ -65,6 +65,11 @@ public record CredentialLimit(Optional<Folder> folder, Access access) {
         return folder.isPresent() || access != Access.ALL;
     }
 
+    /** Whether the limit only chooses one space, and leaves all rights there. */
+    public boolean isWholeSpace() {
+        return access == Access.ALL && path().filter(FilePath::isTop).isPresent();
+    }
+
     /** The path of the {@link #folder}. */
     public Optional<FilePath> path() {
         return folder.map(Folder::path);

@@ -28,6 +28,8 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.access.CannedAcl;
+import apidrive.directory.access.ObjectAcl;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -51,7 +53,8 @@ public final class Keys {
      * @param check gets the source, and throws if it does not exist or must not be copied
      */
     public record Copy(ObjectKey source, Optional<String> versionId, Consumer<Optional<KeyVersion>> check,
-            Optional<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags) {
+            Optional<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags,
+            CannedAcl acl) {
     }
 
     /** The version that was copied, and its copy. */
@@ -115,8 +118,8 @@ public final class Keys {
                     object.digests(), copy.label().orElse(object.label())), original.encrypted(),
                     copy.metadata().orElse(original.metadata()),
                     copy.metadata().isPresent() ? FileStat.NONE : original.stat());
-            KeyAttributes attributes =
-                    new KeyAttributes(copy.tags().orElse(source.attributes().tags()), source.attributes().checksum());
+            KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(source.attributes().tags()),
+                    source.attributes().checksum(), copy.acl());
             return new Copied(source, write(change, to, draft, attributes, condition, UUID.randomUUID()));
         });
     }
@@ -135,6 +138,32 @@ public final class Keys {
             change.rows().add(0, FileRows.json(tags));
             change.log(Action.ANNOTATE, EntryPath.of(PathLookup.find(change.connection(), key.path(), caller)));
         });
+    }
+
+    /** Returns the ACL of a version. */
+    public CannedAcl acl(ObjectKey key, String versionId, Caller caller) {
+        return database.inSnapshot(connection -> {
+            Optional<ObjectAcl> acl = findAcl(KeyHistory.of(connection, key, caller, Right.READ), key, versionId);
+            return acl.isEmpty() ? CannedAcl.PRIVATE : acl.get().read(connection);
+        });
+    }
+
+    /** Replaces the ACL of a version. Also throws the errors of {@link ObjectAcl#set}. */
+    public void setAcl(ObjectKey key, String versionId, Caller caller, CannedAcl acl) {
+        directory.run(Action.CONFIGURE, key.path(), caller, change -> {
+            KeyHistory history = KeyHistory.of(change.connection(), key, caller, Right.CHANGE);
+            ObjectAcl target = findAcl(history, key, versionId).orElseThrow(() -> PathLookup.notFound(key.path()));
+            target.requireEnabled(change.connection());
+            target.set(change, acl);
+            change.log(Action.ANNOTATE, EntryPath.of(PathLookup.find(change.connection(), key.path(), caller)));
+        });
+    }
+
+    /** Empty for a missing version, a delete marker and a folder. */
+    private static Optional<ObjectAcl> findAcl(KeyHistory history, ObjectKey key, String versionId)
+            throws SQLException {
+        return history.find(Optional.of(versionId)).flatMap(item -> item.stored()
+                .map(file -> new ObjectAcl(history.bucket(), key.path(), item.entry(), file.number())));
     }
 
     /** Writes a version whose content is already in the directory. It gets {@code newId} if it needs an id. */
@@ -169,6 +198,9 @@ public final class Keys {
         boolean isNewVersion = Sql.first(connection, SET_ATTRIBUTES, row -> row.getBoolean(1), id,
                 FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()), folder.space(), entry, number)
                 .orElseThrow();
+        if (attributes.acl().isPublic() || !isNewVersion) {
+            new ObjectAcl(bucket, path, entry, number).set(change, attributes.acl());
+        }
         if (isNewVersion && !written.isNew() && folder.inherited().has(Right.DELETE)) {
             new VersionRetirement(change, bucket, path, entry).afterOverwrite(number - 1);
         }

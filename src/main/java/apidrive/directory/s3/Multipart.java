@@ -13,6 +13,7 @@ import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
+import apidrive.directory.access.CannedAcl;
 import apidrive.object.PartList;
 
 /**
@@ -29,7 +30,12 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
      * @param isFullChecksum whether the object's checksum covers its bytes; otherwise the checksums of its parts
      */
     public record Settings(Label label, Map<String, String> metadata, Map<String, String> tags,
-            Optional<String> checksumAlgorithm, boolean isFullChecksum) {
+            Optional<String> checksumAlgorithm, boolean isFullChecksum, CannedAcl acl) {
+        /** The settings of a private object. */
+        public Settings(Label label, Map<String, String> metadata, Map<String, String> tags,
+                Optional<String> checksumAlgorithm, boolean isFullChecksum) {
+            this(label, metadata, tags, checksumAlgorithm, isFullChecksum, CannedAcl.PRIVATE);
+        }
     }
 
     /** A stored part, with its MD5 in hexadecimal digits and its checksums by the names of their algorithms. */

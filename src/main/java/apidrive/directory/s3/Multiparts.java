@@ -19,12 +19,12 @@ import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.Precondition;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
+import apidrive.directory.access.ObjectAcl;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.object.PartList;
@@ -57,7 +57,8 @@ public final class Multiparts {
         key.requireLength();
         return directory.change(Action.UPLOAD, key.path(), caller, change -> {
             PathLookup.Found found = PathLookup.find(change.connection(), key.path(), caller);
-            Bucket.require(change.connection(), found, found.rightToWrite());
+            Bucket bucket = Bucket.require(change.connection(), found, found.rightToWrite());
+            ObjectAcl.requireAllowed(change.connection(), bucket, caller, settings.acl());
             int space = requireSpace(change.connection(), key.space(), caller);
             change.requireContent(settings.label(), settings.metadata());
             if (!settings.tags().isEmpty()) {
@@ -147,8 +148,9 @@ public final class Multiparts {
             change.rows().addRewrittenRows(stored.size());
             change.addContent(upload.space(), list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
-            KeyVersion written = Keys.write(change, key, list, new KeyAttributes(upload.settings().tags(), checksum),
-                    condition, upload.id());
+            KeyVersion written = Keys.write(change, key, list,
+                    new KeyAttributes(upload.settings().tags(), checksum, upload.settings().acl()), condition,
+                    upload.id());
             Multipart.Result result =
                     new Multipart.Result(written.file().orElseThrow().entityTagOfS3(), written.id(), checksum);
             MultipartRows.setResult(connection, upload, result);

@@ -208,7 +208,7 @@ class LimitedCredentialsTest {
     @Test
     void a_mistake_in_the_limit_creates_no_credential() {
         assertThat(List.of(create("token", "Folder", folder), create("token", "Access", "readonly"),
-                create("access-key", "Space", "lim-team"))).allMatch(reply -> reply.status() == 400);
+                create("access-key", "Space", "public"))).allMatch(reply -> reply.status() == 400);
         assertThat(create("token", "Path", top + "missing/").status()).isEqualTo(404);
     }
 

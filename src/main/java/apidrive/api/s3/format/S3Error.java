@@ -6,6 +6,7 @@ package apidrive.api.s3.format;
  */
 public enum S3Error {
     BAD_DIGEST(400, "BadDigest"),
+    BUCKET_ALREADY_OWNED(409, "BucketAlreadyOwnedByYou"),
     CONTENT_SHA256_MISMATCH(400, "XAmzContentSHA256Mismatch"),
     ENTITY_TOO_LARGE(400, "EntityTooLarge"),
     ENTITY_TOO_SMALL(400, "EntityTooSmall"),
@@ -21,11 +22,14 @@ public enum S3Error {
     INVALID_TAG(400, "InvalidTag"),
     MALFORMED_XML(400, "MalformedXML"),
     METHOD_NOT_ALLOWED(405, "MethodNotAllowed"),
+    NO_SUCH_BUCKET_POLICY(404, "NoSuchBucketPolicy"),
     NO_SUCH_KEY(404, "NoSuchKey"),
     NO_SUCH_LIFECYCLE_CONFIGURATION(404, "NoSuchLifecycleConfiguration"),
+    NO_SUCH_PUBLIC_ACCESS_BLOCK(404, "NoSuchPublicAccessBlockConfiguration"),
     NO_SUCH_TAG_SET(404, "NoSuchTagSet"),
     NO_SUCH_VERSION(404, "NoSuchVersion"),
     NOT_IMPLEMENTED(501, "NotImplemented"),
+    OWNERSHIP_CONTROLS_NOT_FOUND(404, "OwnershipControlsNotFoundError"),
     REQUEST_TIME_TOO_SKEWED(403, "RequestTimeTooSkewed"),
     SIGNATURE_DOES_NOT_MATCH(403, "SignatureDoesNotMatch");
 

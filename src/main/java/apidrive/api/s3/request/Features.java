@@ -3,7 +3,6 @@ package apidrive.api.s3.request;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 import apidrive.api.s3.format.S3Error;
@@ -23,8 +22,6 @@ public final class Features {
             + "|checksum-(?!algorithm|mode|type|crc32|crc64nvme|sha1|sha256))");
     private static final Pattern OTHER_ENCRYPTION =
             Pattern.compile("x-amz-(copy-source-)?server-side-encryption-(?!bucket-key-enabled)");
-    private static final Set<String> PRIVATE_ACLS =
-            Set.of("private", "bucket-owner-read", "bucket-owner-full-control");
 
     private Features() {
     }
@@ -32,8 +29,8 @@ public final class Features {
     /** Throws NotImplemented, InvalidStorageClass or MALFORMED. */
     public static void check(S3Request request) {
         checkEncryption(request);
-        request.headers().forEach((name, value) -> {
-            if (MISSING_HEADERS.matcher(name).lookingAt() || name.equals("x-amz-acl") && !isPrivate(value)) {
+        request.headers().keySet().forEach(name -> {
+            if (MISSING_HEADERS.matcher(name).lookingAt()) {
                 throw notImplemented("The header " + name);
             }
         });
@@ -70,9 +67,5 @@ public final class Features {
             throw algorithm.isPresent() ? MALFORMED.because("with " + AES256 + ", the server chooses the key")
                     : notImplemented("Encryption with the client's key or with KMS");
         }
-    }
-
-    private static boolean isPrivate(String acl) {
-        return acl.isEmpty() || PRIVATE_ACLS.contains(acl);
     }
 }

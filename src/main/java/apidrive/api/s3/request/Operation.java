@@ -61,6 +61,17 @@ public enum Operation {
     PUT_OBJECT_TAGGING("PUT", "/bucket/key?tagging", "versionId"),
     DELETE_OBJECT_TAGGING("DELETE", "/bucket/key?tagging", "versionId"),
 
+    GET_BUCKET_POLICY("GET", "/bucket?policy"),
+    PUT_BUCKET_POLICY("PUT", "/bucket?policy"),
+    DELETE_BUCKET_POLICY("DELETE", "/bucket?policy"),
+    GET_BUCKET_POLICY_STATUS("GET", "/bucket?policyStatus"),
+    GET_PUBLIC_ACCESS_BLOCK("GET", "/bucket?publicAccessBlock"),
+    PUT_PUBLIC_ACCESS_BLOCK("PUT", "/bucket?publicAccessBlock"),
+    DELETE_PUBLIC_ACCESS_BLOCK("DELETE", "/bucket?publicAccessBlock"),
+    GET_BUCKET_OWNERSHIP_CONTROLS("GET", "/bucket?ownershipControls"),
+    PUT_BUCKET_OWNERSHIP_CONTROLS("PUT", "/bucket?ownershipControls"),
+    DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "/bucket?ownershipControls"),
+
     GET_BUCKET_ACL("GET", "/bucket?acl"),
     PUT_BUCKET_ACL("PUT", "/bucket?acl"),
     GET_OBJECT_ACL("GET", "/bucket/key?acl"),

@@ -9,14 +9,15 @@ import java.util.Optional;
 import apidrive.directory.account.Identity;
 
 /**
- * An authenticated S3 request. A presigned POST becomes the PUT that has the same effect.
+ * An S3 request whose signature has been checked. A POST form becomes the PUT that has the same effect.
  *
- * @param bucket  decoded; empty if the request names none
- * @param key     decoded; empty if the request names none
- * @param headers by their names in lower case; each character of a value is one byte
+ * @param identity empty if the request has no signature
+ * @param bucket   decoded; empty if the request names none
+ * @param key      decoded; empty if the request names none
+ * @param headers  by their names in lower case; each character of a value is one byte
  */
-public record S3Request(Identity identity, String method, String bucket, String key, Map<String, String> headers,
-        Map<String, String> parameters, VerifiedBody body) {
+public record S3Request(Optional<Identity> identity, String method, String bucket, String key,
+        Map<String, String> headers, Map<String, String> parameters, VerifiedBody body) {
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));

@@ -28,6 +28,9 @@ public final class Signatures {
     private static final Pattern V4 = Pattern.compile(SignatureV4.ALGORITHM
             + " +Credential=([^, ]+), *SignedHeaders=([^, ]+), *Signature=(\\w+)");
     private static final Pattern V2 = Pattern.compile("AWS ([^: ]+):(\\S+)");
+    /** A request with one of these parameters or fields is not anonymous, even if the others are missing. */
+    private static final Pattern OF_SIGNATURE =
+            Pattern.compile("(?i)x-amz-credential|awsaccesskeyid|(x-amz-)?signature");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -43,7 +46,14 @@ public final class Signatures {
         this.clock = clock;
     }
 
-    public Signer check(RequestHead head) {
+    /** Returns empty for an anonymous request. */
+    public Optional<Signer> check(RequestHead head) {
+        boolean isSigned = head.header("authorization").isPresent()
+                || head.parameters().keySet().stream().anyMatch(OF_SIGNATURE.asMatchPredicate());
+        return isSigned ? Optional.of(checkSigned(head)) : Optional.empty();
+    }
+
+    private Signer checkSigned(RequestHead head) {
         try {
             return checkExactly(head);
         } catch (S3Failure asReceived) {
@@ -68,17 +78,20 @@ public final class Signatures {
                 : checkHeaderV2(head, parse(V2, header));
     }
 
-    /** Checks the signature of a form's policy. The names of {@code fields} are in lower case. */
-    public Identity checkForm(Map<String, String> fields) {
+    /** Checks the signature of a form's policy; returns empty if it has neither. Names of fields are in lower case. */
+    public Optional<Identity> checkForm(Map<String, String> fields) {
+        if (!fields.containsKey("policy") && fields.keySet().stream().noneMatch(OF_SIGNATURE.asMatchPredicate())) {
+            return Optional.empty();
+        }
         if (fields.containsKey("x-amz-credential")) {
             SignatureV4 signature =
                     new SignatureV4(fields.get("x-amz-credential"), required(fields, "x-amz-date"), this::key);
             signature.checkText(required(fields, "policy"), required(fields, "x-amz-signature"));
-            return signature.identity();
+            return Optional.of(signature.identity());
         }
         AccessKeys.Key key = key(Optional.ofNullable(fields.get("awsaccesskeyid")).orElseThrow(Signatures::unsigned));
         SignatureV2.checkText(key, required(fields, "policy"), required(fields, "signature"));
-        return key.identity();
+        return Optional.of(key.identity());
     }
 
     private Signer checkHeaderV4(RequestHead head, Matcher header) {

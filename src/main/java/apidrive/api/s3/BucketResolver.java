@@ -1,0 +1,125 @@
+package apidrive.api.s3;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+import apidrive.api.s3.request.Operation;
+import apidrive.api.s3.request.S3Request;
+import apidrive.directory.FilePath;
+import apidrive.directory.access.BucketNames;
+import apidrive.directory.right.BucketAction;
+import apidrive.directory.right.Caller;
+import apidrive.drive.Drive;
+
+/**
+ * Decides whose bucket a request means: that of the key's space if there is one, and otherwise the one that has
+ * claimed the name. There the caller is a guest, and has only the operations that {@link #action} lists.
+ */
+record BucketResolver(S3Storage storage, S3Request request, Caller sender, Function<Caller, Drive> drives) {
+    private static final Pattern OF_OWNERS = Pattern.compile("x-amz-(object-lock-|bypass-governance-).*");
+
+    /** The space of a bucket, and the sender's drive there. */
+    record Target(String space, Drive drive) {
+    }
+
+    /** Returns the target of the request's address. Throws FORBIDDEN if the sender is a guest without the action. */
+    Target target(Operation operation) {
+        Optional<String> expected = request.header("x-amz-expected-bucket-owner");
+        // Programs ask whether their bucket exists, and otherwise create it. They must not find that of a stranger.
+        boolean isOwn = operation == Operation.LIST_BUCKETS || operation == Operation.CREATE_BUCKET
+                || operation == Operation.HEAD_BUCKET && expected.isEmpty() && ownSpace().isPresent();
+        Optional<BucketNames.Claim> claim = isOwn ? Optional.empty() : foreign(request.bucket(), expected);
+        if (claim.isEmpty()) {
+            return own(expected);
+        }
+        BucketAction action = action(operation).orElseThrow(() ->
+                FORBIDDEN.because("only the owner of this bucket can do this"));
+        requireGuestRequest();
+        if (operation == Operation.DELETE_OBJECTS) {
+            storage.guests().requireAnywhere(claim.get(), action, caller().asGuest());
+            return new Target(claim.get().spaceName(), drives.apply(caller().asGuest()));
+        }
+        boolean hasPrefix = action.isListing() && operation != Operation.HEAD_BUCKET;
+        return guest(claim.get(), request.bucket(), hasPrefix ? request.parameter("prefix").orElse("") : request.key(),
+                action);
+    }
+
+    /** Returns the target of the source of a copy. Throws FORBIDDEN if the sender is a guest that may not read it. */
+    Target source(String bucket, String key, boolean hasVersionId) {
+        Optional<String> expected = request.header("x-amz-source-expected-bucket-owner");
+        return foreign(bucket, expected).map(claim -> guest(claim, bucket, key, reading(hasVersionId)))
+                .orElseGet(() -> own(expected));
+    }
+
+    private Optional<BucketAction> action(Operation operation) {
+        return Optional.ofNullable(switch (operation) {
+            case GET_BUCKET_LOCATION -> BucketAction.GET_BUCKET_LOCATION;
+            case HEAD_BUCKET, LIST_OBJECTS -> BucketAction.LIST_BUCKET;
+            case LIST_OBJECT_VERSIONS -> BucketAction.LIST_BUCKET_VERSIONS;
+            case GET_OBJECT, HEAD_OBJECT, GET_OBJECT_ATTRIBUTES -> reading(request.parameter("versionId").isPresent());
+            case PUT_OBJECT, COPY_OBJECT, CREATE_MULTIPART_UPLOAD, UPLOAD_PART, UPLOAD_PART_COPY,
+                    COMPLETE_MULTIPART_UPLOAD -> BucketAction.PUT_OBJECT;
+            case DELETE_OBJECT, DELETE_OBJECTS -> BucketAction.DELETE_OBJECT;
+            case LIST_MULTIPART_UPLOADS -> BucketAction.LIST_UPLOADS;
+            case LIST_PARTS -> BucketAction.LIST_PARTS;
+            case ABORT_MULTIPART_UPLOAD -> BucketAction.ABORT_UPLOAD;
+            default -> null;
+        });
+    }
+
+    private static BucketAction reading(boolean hasVersionId) {
+        return hasVersionId ? BucketAction.GET_OBJECT_VERSION : BucketAction.GET_OBJECT;
+    }
+
+    private void requireGuestRequest() {
+        if (request.headers().keySet().stream().anyMatch(OF_OWNERS.asMatchPredicate())) {
+            throw FORBIDDEN.because("only the owner of this bucket can set or bypass an object lock");
+        }
+        if (request.identity().isEmpty()
+                && request.parameters().keySet().stream().anyMatch(name -> name.startsWith("response-"))) {
+            throw FORBIDDEN.because("only a signed request can replace the headers of its answer");
+        }
+    }
+
+    /** Returns the bucket of another space that the name means. */
+    private Optional<BucketNames.Claim> foreign(String bucket, Optional<String> expectedOwner) {
+        Optional<String> own = ownSpace();
+        if (own.isPresent() && (own.equals(expectedOwner) || caller().limit().isLimited())) {
+            return Optional.empty();
+        }
+        if (own.isPresent() && expectedOwner.isEmpty()) {
+            return storage.names().findForeign(bucket, own.get());
+        }
+        return storage.names().find(bucket)
+                .filter(claim -> expectedOwner.stream().allMatch(claim.spaceName()::equals));
+    }
+
+    private Target guest(BucketNames.Claim claim, String bucket, String key, BucketAction action) {
+        Caller guest = caller().asGuest();
+        storage.guests().require(claim, bucket, key, action, guest);
+        return new Target(claim.spaceName(), drives.apply(guest));
+    }
+
+    private Target own(Optional<String> expectedOwner) {
+        String space = ownSpace().orElseThrow(() -> FORBIDDEN.because(
+                "this is no public bucket; sign the request with an access key from your account page"));
+        if (expectedOwner.filter(name -> !name.equals(space)).isPresent()) {
+            throw FORBIDDEN.because("the expected owner has no bucket of this name that is open to you");
+        }
+        return new Target(space, drives.apply(caller()));
+    }
+
+    /** The space of the key: that of its account, or of a group. Empty for an anonymous request. */
+    private Optional<String> ownSpace() {
+        return request.identity()
+                .map(identity -> identity.limit().path().map(FilePath::space).orElse(identity.name()));
+    }
+
+    /** S3 addresses only the key's space, so a key for that whole space needs no further limit. */
+    private Caller caller() {
+        return sender.limit().isWholeSpace() ? sender.withoutLimit() : sender;
+    }
+}

@@ -1,0 +1,334 @@
+package apidrive.api.s3;
+
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.app.SharedNode;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Bucket;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Policies and ACLs, as anonymous clients and other accounts meet them in S3. */
+class PublicBucketsTest {
+    private static final String POLICY = "/api/admin/policy";
+
+    @SharedNode
+    private static TestNode node;
+    private static TestS3 s3;
+    private static TestS3 other;
+    private static S3Client owner;
+    private static TestClient admin;
+
+    private String bucket;
+    private TestClient anonymous;
+
+    @BeforeAll
+    static void start() {
+        s3 = TestS3.on(node, "publisher");
+        other = TestS3.on(node, "neighbour");
+        owner = s3.client();
+        admin = administrator(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        s3.close();
+        other.close();
+    }
+
+    @BeforeEach
+    void createObjects() {
+        bucket = s3.newBucket();
+        anonymous = TestClient.of(node).under("/s3/" + bucket + "/");
+        Stream.of("public/a", "secret").forEach(key -> put(owner, key, "old"));
+    }
+
+    @Test
+    void a_policy_serves_a_prefix_in_a_sandbox_and_nothing_else() {
+        anonymous.get("public/a").is(403);
+        allow("*", "s3:GetObject", "/public/*");
+
+        assertThat(anonymous.get("public/a").is(200).header("Content-Security-Policy")).contains("sandbox");
+        anonymous.head("public/missing").is(404);
+        assertThat(Stream.of("secret", "missing", "", "?prefix=public/", "?policy", "?acl", "?versioning",
+                "public/a?acl", "public/a?tagging", "public/a?response-content-type=text/html")
+                .map(path -> anonymous.get(path).status())).containsOnly(403);
+        assertThat(List.of(anonymous.write("public/a", "evil"), anonymous.status("DELETE", "public/a"),
+                anonymous.post("?delete", "<Delete><Object><Key>secret</Key></Object></Delete>").status()))
+                .containsOnly(403);
+        assertThat(isPublic()).isTrue();
+    }
+
+    @Test
+    void earlier_versions_need_their_own_actions() {
+        owner.putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(set -> set.status("Enabled")));
+        put(owner, "secret", "new");
+        allow("*", "s3:GetObject s3:ListBucket s3:PutObject s3:DeleteObject", " /*");
+
+        assertThat(List.of(anonymous.get("secret?versionId=null").status(), anonymous.get("?versions").status(),
+                anonymous.status("DELETE", "secret?versionId=null"), anonymous.put("copy", "", "x-amz-copy-source",
+                        bucket + "/secret?versionId=null").status())).containsOnly(403);
+
+        allow("*", "s3:*", " /*");
+        assertThat(anonymous.read("secret?versionId=null")).isEqualTo("old");
+        assertThat(anonymous.read("?versions")).contains("<VersionId>null");
+        assertThat(List.of(anonymous.status("DELETE", "secret?versionId=null"), anonymous.status("DELETE", "?policy"),
+                anonymous.status("DELETE", ""))).containsOnly(403);
+    }
+
+    @Test
+    void a_listing_stays_within_its_prefix() {
+        owner.putBucketPolicy(put -> put.bucket(bucket).policy("""
+                {"Statement":{"Effect":"Allow","Principal":"*","Action":"s3:ListBucket","Resource":"arn:aws:s3:::%s",
+                 "Condition":{"StringEquals":{"s3:prefix":"pub"}}}}""".formatted(bucket)));
+
+        assertThat(anonymous.read("?list-type=2&prefix=public/")).contains("public/a").doesNotContain("secret");
+        assertThat(Stream.of("", "?prefix=p", "public/a").map(path -> anonymous.get(path).status())).containsOnly(403);
+    }
+
+    @Test
+    void anonymous_writers_leave_history_and_see_only_their_own_uploads() {
+        String ofOwner = owner.createMultipartUpload(start -> start.bucket(bucket).key("public/big")).uploadId();
+        allow("*", "s3:PutObject s3:DeleteObject s3:AbortMultipartUpload s3:ListBucketMultipartUploads", " /public*");
+        String own = anonymous.post("public/big?uploads").is(200).text().split("</?UploadId>")[1];
+
+        assertThat(anonymous.read("?uploads")).contains(own).doesNotContain(ofOwner);
+        anonymous.delete("public/big?uploadId=" + ofOwner).is(404);
+        String tag = anonymous.put("public/big?partNumber=1&uploadId=" + own, "part").is(200).header("ETag");
+        anonymous.post("public/big?uploadId=" + own, "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
+                + tag + "</ETag></Part></CompleteMultipartUpload>").is(200);
+        anonymous.put("public/a", "new").is(200);
+        anonymous.put("public-b", "new", "x-amz-acl", "public-read").is(403);
+        anonymous.post("", "--b\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\npublic-c/d\r\n--b\r\n"
+                + "Content-Disposition: form-data; name=\"file\"\r\n\r\nform\r\n--b--\r\n",
+                "Content-Type", "multipart/form-data; boundary=b").is(204);
+        assertThat(anonymous.post("?delete", "<Delete><Object><Key>secret</Key></Object><Object><Key>public-c/d</Key>"
+                + "</Object></Delete>").text()).contains("<Error><Key>secret", "<Deleted><Key>public-c/d");
+
+        assertThat(List.of(read(owner, "public/big"), read(owner, "public/a"), read(owner, "secret")))
+                .containsExactly("part", "new", "old");
+        assertThat(s3.person().read("/api/drive/files/publisher/" + bucket + "/public/a?version=1")).isEqualTo("old");
+        assertThat(s3.person().read("/api/drive/files/publisher/?trash")).contains(bucket + "/public-c/d");
+    }
+
+    @Test
+    void anonymous_writes_count_against_the_quota_of_the_owner() {
+        try (TestS3 poor = TestS3.on(node, "small-publisher")) {
+            admin.ok("PUT", "/api/admin/spaces/small-publisher", "Quota", 5);
+            poor.client().createBucket(create -> create.bucket("small-publisher").acl("public-read-write"));
+
+            anonymous.put("/s3/small-publisher/five", "12345", "x-amz-acl", "public-read").is(200);
+            anonymous.get("/s3/small-publisher/five").is(200);
+            anonymous.put("/s3/small-publisher/one", "6").is(507);
+        }
+    }
+
+    @Test
+    void the_acl_of_an_object_ends_with_its_version_and_its_key() {
+        Stream.of("same", "replaced", "moved").forEach(key -> owner.putObject(
+                put -> put.bucket(bucket).key(key).acl("public-read"), RequestBody.fromString("a")));
+        String id = owner.createMultipartUpload(start -> start.bucket(bucket).key("big").acl("public-read"))
+                .uploadId();
+        String tag = owner.uploadPart(part -> part.bucket(bucket).key("big").uploadId(id).partNumber(1),
+                RequestBody.fromString("a")).eTag();
+        owner.completeMultipartUpload(end -> end.bucket(bucket).key("big").uploadId(id)
+                .multipartUpload(all -> all.parts(CompletedPart.builder().partNumber(1).eTag(tag).build())));
+        assertThat(Stream.of("same", "replaced", "moved", "big").map(anonymous::read)).containsOnly("a");
+        String dav = "/dav/publisher/" + bucket + "/";
+
+        put(owner, "same", "a");
+        s3.person().put(dav + "replaced", "b").is(204);
+        s3.person().call("MOVE", dav + "moved", null, "Destination", dav + "elsewhere").is(201);
+        owner.putObjectAcl(put -> put.bucket(bucket).key("big").acl("authenticated-read"));
+
+        assertThat(Stream.of("same", "replaced", "elsewhere", "big", "secret").map(key -> anonymous.get(key).status()))
+                .containsOnly(403);
+        assertThat(read(other.client(), "big")).isEqualTo("a");
+        assertThat(owner.getObjectAcl(get -> get.bucket(bucket).key("elsewhere")).grants()).hasSize(1);
+    }
+
+    @Test
+    void a_named_account_reads_and_copies_but_a_share_gives_nothing() {
+        s3.person().ok("POST", "/api/drive/shares", "Space", "publisher", "Path", bucket + "/", "With", "neighbour");
+        allow("arn:aws:iam::neighbour:root", "s3:GetObject", "/public/a");
+        String own = other.newBucket();
+
+        other.client().copyObject(copy -> copy.sourceBucket(bucket).sourceKey("public/a").destinationBucket(own)
+                .destinationKey("copy"));
+
+        assertThat(other.person().read("/dav/neighbour/" + own + "/copy")).isEqualTo("old");
+        assertRefused("AccessDenied", () -> read(other.client(), "secret"));
+        anonymous.get("public/a").is(403);
+        assertThat(isPublic()).isFalse();
+    }
+
+    @Test
+    void a_claimed_name_does_not_take_the_bucket_of_another_account() {
+        allow("*", "s3:*", " /*");
+        S3Client victim = other.client();
+
+        assertRefused("NoSuchBucket", () -> victim.headBucket(head -> head.bucket(bucket)));
+        victim.createBucket(create -> create.bucket(bucket));
+        put(victim, "backup", "mine");
+
+        anonymous.get("backup").is(404);
+        assertRefused("BucketAlreadyExists", () -> victim.putBucketAcl(put -> put.bucket(bucket).acl("public-read")));
+        assertThat(victim.getObjectAsBytes(get -> get.bucket(bucket).key("secret").expectedBucketOwner("publisher"))
+                .asString(UTF_8)).isEqualTo("old");
+    }
+
+    @Test
+    void a_limited_key_opens_nothing() {
+        try (S3Client key = s3.limitedClient("Path", bucket)) {
+            assertRefused("AccessDenied", () -> key.putBucketAcl(put -> put.bucket(bucket).acl("public-read")),
+                    () -> key.putBucketPolicy(put -> put.bucket(bucket).policy(policy("*", "s3:GetObject", "/*"))),
+                    () -> key.deletePublicAccessBlock(delete -> delete.bucket(bucket)),
+                    () -> key.putObjectAcl(put -> put.bucket(bucket).key("secret").acl("public-read")),
+                    () -> key.createMultipartUpload(start -> start.bucket(bucket).key("a").acl("public-read")),
+                    () -> key.copyObject(copy -> copy.sourceBucket(bucket).sourceKey("secret")
+                            .destinationBucket(bucket).destinationKey("leak").acl("public-read")));
+        }
+    }
+
+    @Test
+    void administrators_and_the_block_close_a_bucket_that_is_public() {
+        allow("*", "s3:GetObject", "/*");
+        admin.ok("PUT", POLICY, "PublicBuckets", false);
+        try {
+            anonymous.get("secret").is(403);
+            assertThat(isPublic()).isFalse();
+            assertThat(share().get("With")).isEmpty();
+            assertRefused("AccessDenied", () -> allow("*", "s3:GetObject", "/*"),
+                    () -> owner.putObjectAcl(put -> put.bucket(bucket).key("secret").acl("public-read")));
+        } finally {
+            admin.ok("PUT", POLICY, "PublicBuckets", true);
+        }
+        anonymous.get("secret").is(200);
+
+        owner.putPublicAccessBlock(put -> put.bucket(bucket)
+                .publicAccessBlockConfiguration(block -> block.restrictPublicBuckets(true)));
+
+        anonymous.get("secret").is(403);
+    }
+
+    @Test
+    void s3_tells_the_truth_after_the_share_is_deleted() {
+        allow("*", "s3:GetObject", "/public/*");
+        owner.putBucketAcl(put -> put.bucket(bucket).acl("public-read"));
+        owner.putObjectAcl(put -> put.bucket(bucket).key("secret").acl("public-read"));
+
+        s3.person().ok("DELETE", "/api/drive/shares/" + share().text("Id").orElseThrow());
+
+        assertThat(Stream.of("", "secret", "public/a").map(key -> anonymous.get(key).status())).containsOnly(403);
+        assertRefused("NoSuchBucketPolicy", () -> owner.getBucketPolicy(get -> get.bucket(bucket)));
+        assertThat(owner.getBucketAcl(get -> get.bucket(bucket)).grants()).hasSize(1);
+        assertThat(owner.getObjectAcl(get -> get.bucket(bucket).key("secret")).grants()).hasSize(1);
+    }
+
+    @Test
+    void a_reset_suspends_what_the_key_of_a_group_opened_although_a_colleague_added_to_it() {
+        try (TestS3 robbed = TestS3.on(node, "robbed-publisher")) {
+            createGroup("publishers", "publisher", "robbed-publisher");
+            bucket = "of-publishers";
+            S3Client stolen = robbed.limitedClient("Space", "publishers");
+            S3Client colleague = s3.limitedClient("Space", "publishers");
+            colleague.createBucket(create -> create.bucket(bucket).acl("public-read"));
+            put(colleague, "secret", "old");
+            stolen.putObjectAcl(put -> put.bucket(bucket).key("secret").acl("public-read"));
+            colleague.putBucketAcl(put -> put.bucket(bucket).acl("public-read"));
+            anonymous.get("/s3/of-publishers/secret").is(200);
+
+            String link = tokenOf(admin.ok("POST", "/api/admin/accounts/robbed-publisher/password-link"));
+            TestClient person = anonymous.session(anonymous.json("POST", "/api/drive/password-link", "Token", link,
+                    "Password", TestAccounts.PASSWORD));
+
+            anonymous.get("/s3/of-publishers/secret").is(403);
+            assertRefused("AccessDenied", () -> colleague.putBucketAcl(put -> put.bucket(bucket).acl("public-read")));
+            person.ok("POST", "/api/drive/account/review/keep", "IsAll", true);
+            anonymous.get("/s3/of-publishers/secret").is(200);
+            Stream.of(stolen, colleague).forEach(S3Client::close);
+        }
+    }
+
+    @Test
+    void the_key_of_a_group_has_only_its_buckets_and_ends_with_the_membership() {
+        createGroup("builders", "publisher");
+        owner.putBucketAcl(put -> put.bucket(bucket).acl("public-read"));
+        try (S3Client key = s3.limitedClient("Space", "builders")) {
+            key.createBucket(create -> create.bucket("builds"));
+
+            assertThat(key.listBuckets().buckets()).extracting(Bucket::name).containsExactly("builds");
+            assertRefused("AccessDenied", () -> read(key, "secret"));
+            admin.ok("DELETE", "/api/admin/accounts/builders/members/publisher");
+            assertRefused("InvalidAccessKeyId", key::listBuckets);
+        }
+    }
+
+    @Test
+    void concurrent_public_uploads_open_the_bucket_once() {
+        assertThat(TestClient.concurrently(8, number -> owner.putObject(put -> put.bucket(bucket).key("k" + number)
+                .acl("public-read"), RequestBody.fromString("a")).sdkHttpResponse().statusCode())).containsOnly(200);
+
+        assertThat(TestClient.concurrently(8, number -> anonymous.get("k" + number).status())).containsOnly(200);
+    }
+
+    private static void createGroup(String name, String... members) {
+        admin.ok("POST", "/api/admin/accounts", "Name", name, "IsGroup", true);
+        Stream.of(members).forEach(member -> admin.ok("PUT", "/api/admin/accounts/" + name + "/members/" + member));
+    }
+
+    private Document share() {
+        List<?> shares = s3.person().ok("GET", "/api/drive/shares").get("Entries", List.class).orElseThrow();
+        return shares.stream().map(Document.class::cast)
+                .filter(share -> share.text("Path").equals(Optional.of(bucket + "/"))).findFirst().orElseThrow();
+    }
+
+    private boolean isPublic() {
+        return owner.getBucketPolicyStatus(get -> get.bucket(bucket)).policyStatus().isPublic();
+    }
+
+    private void allow(String principal, String actions, String resources) {
+        owner.putBucketPolicy(put -> put.bucket(bucket).policy(policy(principal, actions, resources)));
+    }
+
+    /** Spaces separate the actions, and the parts of the resources after the name of the bucket. */
+    private String policy(String principal, String actions, String resources) {
+        String arn = "arn:aws:s3:::" + bucket;
+        return """
+                {"Statement":[{"Effect":"Allow","Principal":{"AWS":"%s"},"Action":["%s"],"Resource":["%s"]}]}"""
+                .formatted(principal, actions.replace(" ", "\",\""), arn + resources.replace(" ", "\",\"" + arn));
+    }
+
+    private void put(S3Client client, String key, String text) {
+        client.putObject(put -> put.bucket(bucket).key(key), RequestBody.fromString(text));
+    }
+
+    private String read(S3Client client, String key) {
+        return client.getObjectAsBytes(get -> get.bucket(bucket).key(key)).asString(UTF_8);
+    }
+
+    private static void assertRefused(String code, ThrowingCallable... calls) {
+        for (ThrowingCallable call : calls) {
+            assertThatThrownBy(call).isInstanceOfSatisfying(S3Exception.class,
+                    failure -> assertThat(failure.awsErrorDetails().errorCode()).isEqualTo(code));
+        }
+    }
+}
