@@ -45,6 +45,9 @@ public record PostPolicy(Instant expiration, List<Condition> conditions, long mi
     public static PostPolicy parse(String base64) {
         try {
             Document policy = Format.readSmallJson(Base64.getMimeDecoder().decode(base64));
+            if (!policy.members().keySet().containsAll(Set.of("expiration", "conditions"))) {
+                throw invalid("It needs an expiration and conditions, with these names in lower case.");
+            }
             List<?> sent = policy.get("conditions", List.class).orElseThrow(() -> invalid("It has no conditions."));
             List<Condition> conditions = new ArrayList<>();
             long min = 0;
