@@ -86,12 +86,9 @@ CREATE FUNCTION directory.files_below(integer, bigint) RETURNS SETOF bigint LANG
              WHERE space = $1 AND parent = below.entry ORDER BY key OFFSET 0) AS child
          WHERE is_folder)
     SELECT entry FROM below WHERE NOT is_folder
-     UNION ALL
-    SELECT entry FROM directory.deleted_key WHERE space = $1 AND bucket = $2 AND entry IS NOT NULL
 $$;
 
-COMMENT ON FUNCTION directory.files_below(integer, bigint) IS
-    'Returns a file of a space, or the files below a folder; for a bucket also those behind delete markers';
+COMMENT ON FUNCTION directory.files_below(integer, bigint) IS 'Returns a file of a space, or those below a folder';
 
 CREATE FUNCTION directory.describe_lock(locked directory.version) RETURNS text LANGUAGE sql STABLE AS $$
     SELECT 'is locked ' || concat_ws(', and ',
@@ -106,7 +103,10 @@ COMMENT ON FUNCTION directory.describe_lock(directory.version) IS 'Says for how 
 CREATE FUNCTION directory.lock_refusal(integer, bigint) RETURNS text LANGUAGE sql STABLE AS $$
     SELECT CASE WHEN file = $2 THEN 'this file cannot be deleted, moved or renamed: a version of it '
                 ELSE 'this folder cannot be deleted, moved or renamed: a file in it ' END || description
-      FROM directory.files_below($1, $2) AS file, LATERAL (
+      FROM (SELECT * FROM directory.files_below($1, $2)
+             UNION ALL
+            SELECT entry FROM directory.deleted_key WHERE space = $1 AND bucket = $2 AND entry IS NOT NULL)
+           AS files (file), LATERAL (
            SELECT directory.describe_lock(locked) FROM directory.version AS locked
             WHERE space = $1 AND entry = file AND directory.is_locked(retain_until, legal_hold)
             ORDER BY legal_hold IS TRUE DESC, retain_until DESC NULLS LAST LIMIT 1) AS longest (description)
@@ -114,7 +114,7 @@ CREATE FUNCTION directory.lock_refusal(integer, bigint) RETURNS text LANGUAGE sq
 $$;
 
 COMMENT ON FUNCTION directory.lock_refusal(integer, bigint) IS
-    'Says why an entry of a space must stay where it is; null if it has no locked version, and contains none';
+    'Says why an entry of a space must stay where it is; null if nothing is locked in it or behind its markers';
 
 CREATE FUNCTION directory.refuse_for_lock(reason text) RETURNS void LANGUAGE plpgsql STRICT AS $$
 BEGIN
@@ -231,18 +231,21 @@ CREATE TRIGGER object_lock_stays_on AFTER UPDATE OF has_object_lock ON directory
 CREATE FUNCTION directory.protect_hidden_file() RETURNS trigger
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    IF NOT EXISTS (SELECT FROM directory.lockable_key(OLD.space, OLD.entry)
-                    WHERE bucket = OLD.bucket AND key = OLD.key) THEN
+    IF EXISTS (SELECT FROM directory.version
+                WHERE space = OLD.space AND entry = OLD.entry AND directory.is_locked(retain_until, legal_hold))
+       AND NOT EXISTS (SELECT FROM directory.lockable_key(OLD.space, OLD.entry)
+                        WHERE bucket = OLD.bucket AND key = OLD.key) THEN
         PERFORM directory.refuse_for_lock(directory.lock_refusal(OLD.space, OLD.entry));
     END IF;
     RETURN NULL;
 END
 $$;
 
--- Deferred, because a file that is restored leaves the trash before it gets its place back.
+-- Deferred, because a file that is restored leaves the trash before it gets its place back. The condition does not
+-- ask whether the space uses object lock: the row may go because the last such bucket has just been deleted.
 CREATE CONSTRAINT TRIGGER protect_locked AFTER UPDATE OR DELETE ON directory.deleted_key
-    DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (OLD.entry IS NOT NULL AND directory.uses_object_lock(OLD.space))
-    EXECUTE FUNCTION directory.protect_hidden_file();
+    DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW WHEN (OLD.entry IS NOT NULL) EXECUTE FUNCTION directory.protect_hidden_file();
 
 CREATE FUNCTION directory.protect_trash_item() RETURNS trigger
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$

@@ -5,6 +5,7 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { count, plural, sentence } from '../shared/format.js';
 import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
+import { ObjectLocked } from '../shared/http.js';
 import { numbered } from '../shared/names.js';
 import { toast } from '../shared/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
@@ -176,7 +177,7 @@ async function changeEach(items, change, outcome, undo = null) {
       (Array.isArray(result) ? result : [item]).forEach((one) => changed.push(one));
     } catch (failure) {
       failed.push(item);
-      reason ??= REASONS[failure.status] ?? sentence(failure.message);
+      reason ??= (!(failure instanceof ObjectLocked) && REASONS[failure.status]) || sentence(failure.message);
     }
   }
   clearInterval(progress);

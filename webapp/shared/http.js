@@ -5,6 +5,7 @@
 const SIGNED_OUT = 'none';
 const GATEWAY_ERRORS = [502, 504];
 const NO_DIRECTORY = 'urn:apidrive:problem:directory-unavailable';
+const OBJECT_LOCKED = 'urn:apidrive:problem:object-locked';
 let csrf = SIGNED_OUT;
 
 /** An error response, with a message for the user. Status 0 means that there was no response. */
@@ -22,6 +23,9 @@ export class DriveUnavailable extends HttpError {
     this.detail = detail;
   }
 }
+
+/** An object lock forbids the change. The message says until when. */
+export class ObjectLocked extends HttpError {}
 
 /** How long a page waits before it asks an unavailable drive again, in ms. */
 export const RETRY_PAUSE = 3_000;
@@ -69,6 +73,9 @@ export function httpError(status, body) {
   const plain = GATEWAY_ERRORS.includes(status) ? unreachable().message : `The server answered ${status}.`;
   try {
     const { type, detail } = JSON.parse(body);
+    if (type === OBJECT_LOCKED) {
+      return new ObjectLocked(status, detail);
+    }
     return type === NO_DIRECTORY ? new DriveUnavailable(detail) : new HttpError(status, detail ?? plain);
   } catch {
     return new HttpError(status, plain); // a proxy answered

@@ -50,6 +50,7 @@ import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
+import apidrive.directory.s3.BucketLocks;
 import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyDeletions;
@@ -59,6 +60,7 @@ import apidrive.directory.s3.LifecycleJob;
 import apidrive.directory.s3.Lifecycles;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
+import apidrive.directory.s3.VersionLocks;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
 import apidrive.directory.webhook.BucketNotifications;
@@ -202,7 +204,7 @@ final class DriveModule implements AutoCloseable {
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
                 new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
                 new BucketGuests(database), new BucketNotifications(database), new Lifecycles(directory, database),
-                responder);
+                new BucketLocks(directory, database), new VersionLocks(directory, database), responder);
         return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
     }

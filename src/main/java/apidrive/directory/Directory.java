@@ -232,6 +232,8 @@ public final class Directory {
             if (!isFinal) {
                 change.moveToTrash(target);
             } else if (isEmpty) {
+                // The trigger would speak of a file, which the caller does not see behind its delete marker.
+                LockedVersions.requireMovable(change.connection(), target.space(), target.entry());
                 change.deleteEmptyFolder(target.space(), target.entry());
             } else if (path.isFolder()) {
                 change.moveToTrash(target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches

@@ -15,12 +15,19 @@ import apidrive.common.tree.StoredObject;
  * @param content   the pin under which all chunks of the object are already stored
  * @param object    the root of the stored bytes, and the size and hashes of the plain bytes
  * @param encrypted empty in a public space
+ * @param lock      the object lock that an S3 client asks for; a copy does not get that of its source
  */
 public record VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
-        Map<String, String> metadata, FileStat stat) {
+        Map<String, String> metadata, FileStat stat, ObjectLock lock) {
     /** The metadata in which rclone, s3fs and s3cmd describe the local file. */
     private static final Set<String> OF_FILE_SYSTEM =
             Set.of("mtime", "atime", "btime", "ctime", "mode", "uid", "gid", "md5chksum", "s3cmd-attrs");
+
+    /** A draft without an object lock of its own. */
+    public VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
+            Map<String, String> metadata, FileStat stat) {
+        this(content, object, encrypted, metadata, stat, ObjectLock.NONE);
+    }
 
     /** A draft without a date and an executable bit. */
     public VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
@@ -35,7 +42,11 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
 
     /** Returns the draft with the values of {@code defaults} that its own stat lacks. */
     public VersionDraft withDefaults(FileStat defaults) {
-        return new VersionDraft(content, object, encrypted, metadata, stat.or(defaults));
+        return new VersionDraft(content, object, encrypted, metadata, stat.or(defaults), lock);
+    }
+
+    public VersionDraft withLock(ObjectLock wanted) {
+        return new VersionDraft(content, object, encrypted, metadata, stat, wanted);
     }
 
     /** Returns the draft with the media type of a version if it has none, as is usual for a temporary file. */
@@ -46,7 +57,7 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
         }
         Label label = new Label(version.object().label().mediaType(), own.fileName(), own.headers());
         return new VersionDraft(content, new StoredObject(object.root(), object.size(), object.digests(), label),
-                encrypted, metadata, stat);
+                encrypted, metadata, stat, lock);
     }
 
     /**
@@ -62,6 +73,6 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
     }
 
     public FileVersion version(int number, Instant now) {
-        return new FileVersion(number, content, object, encrypted, metadata, stat, now, ObjectLock.NONE);
+        return new FileVersion(number, content, object, encrypted, metadata, stat, now, lock);
     }
 }

@@ -103,8 +103,11 @@ public final class FilesHandler extends FileRoutes {
         }
         if (request.isSet("info")) {
             FileVersion version = parts.listing().open(path, drive.caller(), request.version());
-            return request.answer(FileDocuments.info(path, version)
-                    .with("Id", Long.toString(parts.listing().id(path, drive.caller())))
+            Document info = FileDocuments.info(path, version);
+            if (drive.caller().isAdministrator()) {
+                info.with("Root", version.object().id());  // also of private bytes, which the block list needs
+            }
+            return request.answer(info.with("Id", Long.toString(parts.listing().id(path, drive.caller())))
                     .with("ModifiedBy", parts.listing().author(path, drive.caller(), version).orElse(null))
                     .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }

@@ -31,7 +31,10 @@ record BucketOperations(S3Storage storage, S3Call call) {
         if (!BucketName.isHostName(call.bucket()) && !exists()) {
             throw BucketName.invalid();
         }
-        if (storage.buckets().create(call.space(), call.bucket(), call.caller())) {
+        boolean isNew = LockHeaders.enablesObjectLock(call.request())
+                ? storage.buckets().createWithObjectLock(call.space(), call.bucket(), call.caller())
+                : storage.buckets().create(call.space(), call.bucket(), call.caller());
+        if (isNew) {
             settings.forEach((name, value) ->
                     storage.settings().set(call.space(), call.bucket(), call.caller(), name, Optional.of(value)));
             setAccess(acl, ownership);

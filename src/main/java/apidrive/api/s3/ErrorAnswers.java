@@ -72,6 +72,9 @@ final class ErrorAnswers {
             case MALFORMED_POLICY -> "MalformedPolicy";
             case ACLS_DISABLED -> "AccessControlListNotSupported";
             case ACL_IN_USE -> "InvalidBucketAclWithObjectOwnership";
+            case NO_OBJECT_LOCK -> "InvalidRequest";
+            case INVALID_RETENTION -> "InvalidRetentionPeriod";
+            case BUCKET_STATE -> "InvalidBucketState";
             case FOLDER_NOT_EMPTY -> "BucketNotEmpty";
             default -> code(problem.status());
         };

@@ -53,7 +53,7 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
 
     private Multipart.Result write(Multiparts.WithParts chosen) throws IOException {
         Precondition condition = S3Conditions.ofWrite(call.request());
-        storage.keys().requirePut(chosen.upload().key(), call.caller(), condition);
+        storage.keys().requirePut(chosen.upload().key(), call.caller(), chosen.upload().settings().lock(), condition);
         Optional<MultipartChecksum> checksum = MultipartChecksum.of(chosen.upload().settings(), call.request());
         PartJoiner.Joined joined = call.drive().parts().hash(chosen, block -> {
             checksum.ifPresent(sum -> sum.update(block));

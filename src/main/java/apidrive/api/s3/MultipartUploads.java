@@ -46,7 +46,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Multipart upload = storage.multiparts().start(call.key(), call.caller(),
                 new Multipart.Settings(ObjectHeaders.label(request), ObjectHeaders.metadata(request),
                         Tagging.ofHeader(request), algorithm.map(ChecksumAlgorithm::name), isFull,
-                        Acls.ofHeader(request)));
+                        Acls.ofHeader(request), LockHeaders.read(request)));
         Answer answer = call.answer(root("InitiateMultipartUploadResult").add("UploadId", upload.id()));
         algorithm.ifPresent(chosen -> answer.with(ALGORITHM, chosen)
                 .with(ObjectHeaders.CHECKSUM_TYPE, isFull ? "FULL_OBJECT" : "COMPOSITE"));

@@ -24,7 +24,8 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
         S3Request request = call.request();
         Deletion deletion = new Deletion(call.key(), request.parameter("versionId"),
                 S3Conditions.ofDelete(request.header("If-Match"), request.header("x-amz-if-match-size"),
-                        request.header("x-amz-if-match-last-modified-time")));
+                        request.header("x-amz-if-match-last-modified-time")),
+                LockHeaders.bypassesGovernance(request));
         Optional<String> marker = storage.deletions().delete(List.of(deletion), call.caller()).get(0);
         Answer answer = Answer.of(SC_NO_CONTENT);
         marker.ifPresent(id -> answer.with(ObjectHeaders.DELETE_MARKER, true));
@@ -52,7 +53,8 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
         return new Deletion(call.key(call.bucket(), object.requireChild("Key").text()),
                 object.text("VersionId").filter(id -> !id.isEmpty()),
                 S3Conditions.ofDelete(object.text("ETag").filter(tag -> !tag.isEmpty()), object.text("Size"),
-                        object.text("LastModifiedTime")));
+                        object.text("LastModifiedTime")),
+                LockHeaders.bypassesGovernance(call.request()));
     }
 
     /** If the directory refuses the batch, deletes its keys one by one, so that each gets its own result. */

@@ -126,6 +126,7 @@ final class ObjectHeaders {
         if (!version.attributes().tags().isEmpty()) {
             answer.with("x-amz-tagging-count", version.attributes().tags().size());
         }
+        version.file().ifPresent(file -> LockHeaders.add(answer, file.lock()));
         return withEncryption(withVersion(answer, version));
     }
 

@@ -15,6 +15,7 @@ import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.FileVersion;
+import apidrive.directory.ObjectLock;
 import apidrive.directory.Precondition;
 import apidrive.directory.access.CannedAcl;
 import apidrive.directory.s3.KeyAttributes;
@@ -61,14 +62,16 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         S3Request request = call.request();
         boolean replaces = isReplaced("x-amz-metadata-directive");
         boolean replacesTags = isReplaced("x-amz-tagging-directive");
+        ObjectLock lock = LockHeaders.read(request);
         if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags
-                && request.header(Features.ENCRYPTION).isEmpty()) {
+                && request.header(Features.ENCRYPTION).isEmpty() && lock.equals(ObjectLock.NONE)) {
             throw S3Error.INVALID_REQUEST.because("A copy of an object onto itself must change its metadata.");
         }
         return new Keys.Copy(source.key(), source.versionId(), source::require,
                 replaces ? Optional.of(ObjectHeaders.label(request)) : Optional.empty(),
                 replaces ? Optional.of(ObjectHeaders.metadata(request)) : Optional.empty(),
-                replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty(), Acls.ofHeader(request));
+                replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty(), Acls.ofHeader(request),
+                lock);
     }
 
     private boolean isReplaced(String header) {
@@ -118,8 +121,10 @@ record ObjectWrites(S3Storage storage, S3Call call) {
     private KeyVersion store(Upload upload, Supplier<KeyAttributes> attributes) throws IOException {
         ObjectKey key = call.key();
         Precondition condition = S3Conditions.ofWrite(call.request());
+        ObjectLock lock = LockHeaders.read(call.request());
         return call.drive().write(new Destination<>(key.space(),
-                () -> storage.keys().requirePut(key, call.caller(), condition),
-                draft -> storage.keys().put(key, call.caller(), draft, attributes.get(), condition)), upload);
+                () -> storage.keys().requirePut(key, call.caller(), lock, condition),
+                draft -> storage.keys().put(key, call.caller(), draft.withLock(lock), attributes.get(), condition)),
+                upload);
     }
 }

@@ -48,6 +48,13 @@ final class Operations {
             case COMPLETE_MULTIPART_UPLOAD -> new MultipartCompletion(storage, call).complete();
             case ABORT_MULTIPART_UPLOAD -> new MultipartUploads(storage, call).abort();
 
+            case GET_OBJECT_LOCK_CONFIGURATION -> new LockOperations(storage, call).getConfiguration();
+            case PUT_OBJECT_LOCK_CONFIGURATION -> new LockOperations(storage, call).putConfiguration();
+            case GET_OBJECT_RETENTION -> new LockOperations(storage, call).getRetention();
+            case PUT_OBJECT_RETENTION -> new LockOperations(storage, call).putRetention();
+            case GET_OBJECT_LEGAL_HOLD -> new LockOperations(storage, call).getLegalHold();
+            case PUT_OBJECT_LEGAL_HOLD -> new LockOperations(storage, call).putLegalHold();
+
             case GET_BUCKET_TAGGING -> new Tagging(storage, call).getOfBucket();
             case PUT_BUCKET_TAGGING -> new Tagging(storage, call).putOfBucket();
             case DELETE_BUCKET_TAGGING -> new Tagging(storage, call).deleteOfBucket();

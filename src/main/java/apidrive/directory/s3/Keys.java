@@ -22,6 +22,7 @@ import apidrive.directory.FileRows;
 import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.LockRows;
+import apidrive.directory.ObjectLock;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -54,7 +55,7 @@ public final class Keys {
      */
     public record Copy(ObjectKey source, Optional<String> versionId, Consumer<Optional<KeyVersion>> check,
             Optional<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags,
-            CannedAcl acl) {
+            CannedAcl acl, ObjectLock lock) {
     }
 
     /** The version that was copied, and its copy. */
@@ -76,11 +77,12 @@ public final class Keys {
     }
 
     /** Runs the checks of {@link #put} before the client sends the bytes; returns how many bytes may fit. */
-    public long requirePut(ObjectKey key, Caller caller, Precondition condition) {
+    public long requirePut(ObjectKey key, Caller caller, ObjectLock lock, Precondition condition) {
         key.requireLength();
         return database.inSnapshot(connection -> {
             Found found = PathLookup.find(connection, key.path(), caller);
             Bucket bucket = Bucket.require(connection, found, found.rightToWrite());
+            VersionLocks.requireAllowed(connection, bucket, key, caller, lock, directory.now());
             Optional<FileVersion> current =
                     found.exists() ? Optional.of(FileLookup.current(connection, found)) : Optional.empty();
             condition.require(current);
@@ -117,7 +119,7 @@ public final class Keys {
             VersionDraft draft = new VersionDraft(original.content(), new StoredObject(object.root(), object.size(),
                     object.digests(), copy.label().orElse(object.label())), original.encrypted(),
                     copy.metadata().orElse(original.metadata()),
-                    copy.metadata().isPresent() ? FileStat.NONE : original.stat());
+                    copy.metadata().isPresent() ? FileStat.NONE : original.stat(), copy.lock());
             KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(source.attributes().tags()),
                     source.attributes().checksum(), copy.acl());
             return new Copied(source, write(change, to, draft, attributes, condition, UUID.randomUUID()));
@@ -200,6 +202,9 @@ public final class Keys {
                 .orElseThrow();
         if (attributes.acl().isPublic() || !isNewVersion) {
             new ObjectAcl(bucket, path, entry, number).set(change, attributes.acl());
+        }
+        if (!draft.lock().equals(ObjectLock.NONE)) {
+            VersionLocks.lockNew(change, bucket, key, entry, written.version());
         }
         if (isNewVersion && !written.isNew() && folder.inherited().has(Right.DELETE)) {
             new VersionRetirement(change, bucket, path, entry).afterOverwrite(number - 1);

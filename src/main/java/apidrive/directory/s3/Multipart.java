@@ -13,6 +13,7 @@ import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
+import apidrive.directory.ObjectLock;
 import apidrive.directory.access.CannedAcl;
 import apidrive.object.PartList;
 
@@ -30,11 +31,11 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
      * @param isFullChecksum whether the object's checksum covers its bytes; otherwise the checksums of its parts
      */
     public record Settings(Label label, Map<String, String> metadata, Map<String, String> tags,
-            Optional<String> checksumAlgorithm, boolean isFullChecksum, CannedAcl acl) {
-        /** The settings of a private object. */
+            Optional<String> checksumAlgorithm, boolean isFullChecksum, CannedAcl acl, ObjectLock lock) {
+        /** The settings of a private object without a lock. */
         public Settings(Label label, Map<String, String> metadata, Map<String, String> tags,
                 Optional<String> checksumAlgorithm, boolean isFullChecksum) {
-            this(label, metadata, tags, checksumAlgorithm, isFullChecksum, CannedAcl.PRIVATE);
+            this(label, metadata, tags, checksumAlgorithm, isFullChecksum, CannedAcl.PRIVATE, ObjectLock.NONE);
         }
     }
 

@@ -17,6 +17,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.Change;
 import apidrive.directory.FileRows;
+import apidrive.directory.ObjectLock;
 import apidrive.directory.access.CannedAcl;
 import apidrive.directory.right.Caller;
 
@@ -28,11 +29,13 @@ public final class MultipartRows {
     private static final String INSERT = """
             INSERT INTO directory.multipart_upload (space, upload, bucket, key, media_type, headers, metadata, tags,
                                                    checksum_algorithm, is_full_checksum, created_at, ends_at,
-                                                    credential, acl)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?::uuid, ?)""";
+                                                    credential, acl, lock_mode, retain_until, legal_hold)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?::uuid, ?,
+                    ?, ?::timestamptz, ?::boolean)""";
     private static final String FIND = """
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
-                   is_full_checksum, entity_tag, version_id, checksum::text, acl, multipart_upload.created_at
+                   is_full_checksum, entity_tag, version_id, checksum::text, acl, multipart_upload.created_at,
+                   lock_mode, retain_until, legal_hold
               FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid)""";
     private static final String RENEW =
@@ -72,7 +75,9 @@ public final class MultipartRows {
                 settings.label().mediaType(), FileRows.json(settings.label().headers()),
                 FileRows.json(settings.metadata()), FileRows.json(settings.tags()),
                 settings.checksumAlgorithm().orElse(null), settings.isFullChecksum(), change.now(),
-                change.now().plus(LIFETIME), change.caller().credential().orElse(null), settings.acl().text());
+                change.now().plus(LIFETIME), change.caller().credential().orElse(null), settings.acl().text(),
+                settings.lock().modeName(), settings.lock().retainUntil().orElse(null),
+                settings.lock().legalHold().orElse(null));
         change.rows().add(1, upload.key().bucket(), upload.key().key(), FileRows.json(settings.label().headers()),
                 FileRows.json(settings.metadata()), FileRows.json(settings.tags()));
     }
@@ -164,7 +169,7 @@ public final class MultipartRows {
                 new Label(row.getString("media_type"), Optional.empty(), FileRows.metadata(row.getString("headers")));
         Multipart.Settings settings = new Multipart.Settings(label, FileRows.metadata(row.getString("metadata")),
                 FileRows.metadata(row.getString("tags")), Optional.ofNullable(row.getString("checksum_algorithm")),
-                row.getBoolean("is_full_checksum"), CannedAcl.parse(row.getString("acl")));
+                row.getBoolean("is_full_checksum"), CannedAcl.parse(row.getString("acl")), ObjectLock.of(row));
         Optional<Multipart.Result> result = row.getString("entity_tag") == null ? Optional.empty()
                 : Optional.of(new Multipart.Result(row.getString("entity_tag"), row.getString("version_id"),
                 FileRows.metadata(row.getString("checksum"))));

@@ -59,6 +59,7 @@ public final class Multiparts {
             PathLookup.Found found = PathLookup.find(change.connection(), key.path(), caller);
             Bucket bucket = Bucket.require(change.connection(), found, found.rightToWrite());
             ObjectAcl.requireAllowed(change.connection(), bucket, caller, settings.acl());
+            VersionLocks.requireAllowed(change.connection(), bucket, key, caller, settings.lock(), change.now());
             int space = requireSpace(change.connection(), key.space(), caller);
             change.requireContent(settings.label(), settings.metadata());
             if (!settings.tags().isEmpty()) {
@@ -148,7 +149,7 @@ public final class Multiparts {
             change.rows().addRewrittenRows(stored.size());
             change.addContent(upload.space(), list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
-            KeyVersion written = Keys.write(change, key, list,
+            KeyVersion written = Keys.write(change, key, list.withLock(upload.settings().lock()),
                     new KeyAttributes(upload.settings().tags(), checksum, upload.settings().acl()), condition,
                     upload.id());
             Multipart.Result result =

@@ -15,6 +15,7 @@ import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
+import apidrive.directory.FileVersion;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.PathLookup;
 import apidrive.directory.account.Audit;
@@ -23,8 +24,8 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /**
- * Sets the retention and the legal hold of versions. An empty version id means the latest version. Methods throw
- * NO_OBJECT_LOCK if the bucket has none, FILE_NOT_FOUND, and the errors of {@link Keys}. Thread-safe.
+ * Sets the retention and the legal hold of versions. Methods throw NO_OBJECT_LOCK if the bucket has none,
+ * FILE_NOT_FOUND, and the errors of {@link Keys}. Thread-safe.
  */
 public final class VersionLocks {
     private static final String LOCK_FILE =
@@ -49,11 +50,10 @@ public final class VersionLocks {
         this.database = database;
     }
 
-    /** Returns the lock of a version that the caller may read. */
-    public ObjectLock get(ObjectKey key, Optional<String> versionId, Caller caller) {
-        return database.inSnapshot(connection ->
-                require(KeyHistory.of(connection, key, caller, Right.READ), key, versionId).stored().orElseThrow()
-                        .lock());
+    /** Returns the lock of a version that {@link Keys#find} has returned. */
+    public ObjectLock of(KeyVersion version) {
+        database.run(connection -> requireObjectLock(connection, version.bucket()));
+        return version.file().map(FileVersion::lock).orElse(ObjectLock.NONE);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class VersionLocks {
      *
      * @param bypassesGovernance allows any change of a retention in governance mode; not for limited keys
      */
-    public void setRetention(ObjectKey key, Optional<String> versionId, Caller caller,
+    public void setRetention(ObjectKey key, String versionId, Caller caller,
             Optional<ObjectLock.Retention> retention, boolean bypassesGovernance) {
         directory.run(Action.ANNOTATE, key.path(), caller, change -> {
             Target target = lock(change, key, versionId);
@@ -79,7 +79,7 @@ public final class VersionLocks {
     }
 
     /** Places or removes a legal hold. A limited key cannot remove one. */
-    public void setLegalHold(ObjectKey key, Optional<String> versionId, Caller caller, boolean isOn) {
+    public void setLegalHold(ObjectKey key, String versionId, Caller caller, boolean isOn) {
         directory.run(Action.ANNOTATE, key.path(), caller, change -> {
             Target target = lock(change, key, versionId);
             if (target.lock().hasLegalHold() && !isOn) {
@@ -100,10 +100,11 @@ public final class VersionLocks {
         }
     }
 
-    /** Gives a version of a file that this transaction has locked or written another lock. */
-    static void set(Connection connection, int space, long file, int number, ObjectLock lock) throws SQLException {
-        Sql.run(connection, SET, lock.modeName(), lock.retainUntil().orElse(null), lock.legalHold().orElse(null),
-                space, file, number);
+    /** Stores the lock of a version that this transaction has written. */
+    static void lockNew(Change change, Bucket bucket, ObjectKey key, long file, FileVersion version)
+            throws SQLException {
+        requireAllowed(change.connection(), bucket, key, change.caller(), version.lock(), change.now());
+        set(change.connection(), bucket.space(), file, version.number(), version.lock());
     }
 
     /** Removes a retention in governance mode from a version that is about to be deleted. Not for limited keys. */
@@ -114,6 +115,12 @@ public final class VersionLocks {
             set(change.connection(), target.bucket().space(), target.file(), target.number(),
                     new ObjectLock(Optional.empty(), target.lock().legalHold()));
         }
+    }
+
+    private static void set(Connection connection, int space, long file, int number, ObjectLock lock)
+            throws SQLException {
+        Sql.run(connection, SET, lock.modeName(), lock.retainUntil().orElse(null), lock.legalHold().orElse(null),
+                space, file, number);
     }
 
     private static boolean isGoverned(ObjectLock lock, Instant now) {
@@ -147,7 +154,7 @@ public final class VersionLocks {
         }
     }
 
-    private static Target lock(Change change, ObjectKey key, Optional<String> versionId) throws SQLException {
+    private static Target lock(Change change, ObjectKey key, String versionId) throws SQLException {
         Connection connection = change.connection();
         KeyHistory history = KeyHistory.of(connection, key, change.caller(), Right.CHANGE);
         LockRights.requireOwner(connection, key.space(), change.caller());
@@ -165,10 +172,10 @@ public final class VersionLocks {
                 item.stored().orElseThrow().lock(), item.version().id() + " of " + key.space() + "/" + key.path());
     }
 
-    private static KeyHistory.Item require(KeyHistory history, ObjectKey key, Optional<String> versionId)
+    private static KeyHistory.Item require(KeyHistory history, ObjectKey key, String versionId)
             throws SQLException {
         requireObjectLock(history.connection(), history.bucket());
-        return history.find(versionId).filter(item -> item.stored().isPresent())
+        return history.find(Optional.of(versionId)).filter(item -> item.stored().isPresent())
                 .orElseThrow(() -> PathLookup.notFound(key.path()));
     }
 

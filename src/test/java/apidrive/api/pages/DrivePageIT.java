@@ -272,6 +272,24 @@ class DrivePageIT extends PageFixture {
     }
 
     @Test
+    void a_locked_file_says_until_when_and_cannot_be_deleted() {
+        mara.write(FILES + "Backups/base.tar", "first");
+        node.directory().execute("""
+                UPDATE directory.entry SET versioning = 'ENABLED', has_object_lock = true,
+                       default_lock_mode = 'COMPLIANCE', default_lock_days = 30 WHERE key = 'Backups/'""");
+        open("Backups", "log.txt");
+        act("log.txt", "Details and versions");
+        browser.awaitText("locked until");
+        assertThat(browser.find(".lock-mark").getAccessibleName()).startsWith("Locked until");
+
+        act("log.txt", "Delete");
+
+        browser.awaitText("in compliance mode");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("drive-locked");
+    }
+
+    @Test
     void finds_a_file_whose_bookmark_works_after_a_sign_in() {
         open("Archive", "2026 #1/" + ODD_NAME);
         press("/", "IMG src");

@@ -213,7 +213,7 @@ class SignaturesTest {
     void missing_features_answer_not_implemented_and_change_nothing() throws IOException {
         for (Call call : List.of(new Call("GET", "/s3/box?website"), new Call("PUT", "/s3/box?replication"),
                 new Call("DELETE", "/s3/box?intelligent-tiering"), new Call("PUT", "/s3/box/no?renameObject"),
-                new Call("PUT", "/s3/box/no").with("x-amz-object-lock-mode", "COMPLIANCE"),
+                new Call("PUT", "/s3/box/no").with("x-amz-website-redirect-location", "/"),
                 new Call("PUT", "/s3/box/no").with("x-amz-grant-read", "id=bob"))) {
             assertThat(call.send()).startsWith("HTTP/1.1 501").contains("<Code>NotImplemented");
         }

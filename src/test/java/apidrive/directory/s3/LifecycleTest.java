@@ -176,10 +176,9 @@ class LifecycleTest {
         new BucketLocks(directory, runner).set("ada", BUCKET, ada, new BucketLocks.Configuration(Optional.empty()));
         put("b");
         for (int count = 0; count <= LifecycleScan.VERSIONS; count++) {
-            put("b");
-            locks.setLegalHold(key("b"), Optional.empty(), ada, true);
+            locks.setLegalHold(key("b"), put(key("b"), 1, Map.of()).id(), ada, true);
         }
-        Optional<String> lockedLate = Optional.of(put(key("a"), 1, Map.of()).id());
+        String lockedLate = put(key("a"), 1, Map.of()).id();
         put("a");
         set(afterDays("b", 1), noncurrent(Optional.of(1), Optional.empty()));
         passDays(1);

@@ -71,11 +71,11 @@ class LockedVersionsTest extends RowsOnly {
         put(ada, "ada/vault/a/file", 11);
         put(ada, "ada/vault/b/free", 12);
 
-        delete("a/file", Optional.of(keys.find(key("a/file"), Optional.empty(), ada).orElseThrow().id()));
+        delete("a/file", Optional.of(latestId("a/file")));
         move(ada, "ada/vault/b/", "ada/vault/c/");
         trash.add(path("ada/vault/c/free"), ada, NONE);
 
-        assertThat(keys.find(key("a/file"), Optional.empty(), ada).orElseThrow().id()).isEqualTo(id);
+        assertThat(latestId("a/file")).isEqualTo(id);
     }
 
     @Test
@@ -88,6 +88,9 @@ class LockedVersionsTest extends RowsOnly {
         assertLocked(() -> trash.delete("ada", item, ada));
         assertLocked(() -> trash.restoreTo(item, path("ada/vault/elsewhere"), ada));
         assertLocked(() -> trash.add(path("ada/vault/"), ada, NONE));
+        assertLocked(() -> directory.delete(path("ada/vault/"), ada, NONE, false));
+        assertThatThrownBy(() -> runner.update("DELETE FROM directory.entry WHERE key = 'vault/'"))
+                .hasMessageContaining("is locked until");
         assertLocked(() -> delete("a/file", Optional.of(id)));
         delete("a/file", Optional.of(marker));
         delete("a/file", Optional.empty());
@@ -125,6 +128,10 @@ class LockedVersionsTest extends RowsOnly {
         put(ada, "ada/vault/old", 10);
         List.of("ada/in/a", "ada/copied/a", "ada/single", "ada/stays").forEach(file -> put(ada, file, 10));
         put(bob, "bob/far/a", 10);
+        put(ada, "ada/in/hidden", 10);
+        new Buckets(directory, runner).setVersioning("ada", "in", ada, true);
+        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(new ObjectKey("ada", "in", "hidden"),
+                Optional.empty(), Optional.empty())), ada);
         setDefaultRetention();
         runner.update("UPDATE directory.policy SET max_retention_days = 2");
 
@@ -187,10 +194,10 @@ class LockedVersionsTest extends RowsOnly {
     void frees_a_version_when_its_retention_has_ended_and_it_has_no_legal_hold() {
         put(ada, "ada/vault/file", 10);
         runner.update("UPDATE directory.version SET lock_mode = 'COMPLIANCE', retain_until = now()");
-        locks.setLegalHold(key("file"), Optional.empty(), ada, true);
+        locks.setLegalHold(key("file"), latestId("file"), ada, true);
 
         assertLocked(() -> trash.add(path("ada/vault/"), ada, NONE));
-        locks.setLegalHold(key("file"), Optional.empty(), ada, false);
+        locks.setLegalHold(key("file"), latestId("file"), ada, false);
 
         assertThat(directory.delete(path("ada/vault/"), ada, NONE, true)).isTrue();
         deleteExpiredTrash();
@@ -234,8 +241,12 @@ class LockedVersionsTest extends RowsOnly {
 
     /** Locks the latest version, and returns its id. */
     private String lock(String name) {
-        locks.setRetention(key(name), Optional.empty(), ada,
+        locks.setRetention(key(name), latestId(name), ada,
                 Optional.of(new ObjectLock.Retention(COMPLIANCE, tomorrow)), false);
+        return latestId(name);
+    }
+
+    private String latestId(String name) {
         return keys.find(key(name), Optional.empty(), ada).orElseThrow().id();
     }
 

@@ -22,6 +22,8 @@ public enum S3Error {
     INVALID_TAG(400, "InvalidTag"),
     MALFORMED_XML(400, "MalformedXML"),
     METHOD_NOT_ALLOWED(405, "MethodNotAllowed"),
+    NO_LOCK_OF_BUCKET(404, "ObjectLockConfigurationNotFoundError"),
+    NO_LOCK_OF_VERSION(404, "NoSuchObjectLockConfiguration"),
     NO_SUCH_BUCKET_POLICY(404, "NoSuchBucketPolicy"),
     NO_SUCH_KEY(404, "NoSuchKey"),
     NO_SUCH_LIFECYCLE_CONFIGURATION(404, "NoSuchLifecycleConfiguration"),

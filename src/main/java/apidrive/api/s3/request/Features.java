@@ -18,7 +18,8 @@ public final class Features {
     /** The only storage class. */
     public static final String STANDARD = "STANDARD";
 
-    private static final Pattern MISSING_HEADERS = Pattern.compile("x-amz-(grant-|object-lock-|website-|write-offset-"
+    private static final Pattern MISSING_HEADERS = Pattern.compile("x-amz-(grant-|website-|write-offset-"
+            + "|object-lock-(?!mode$|retain-until-date$|legal-hold$)"
             + "|checksum-(?!algorithm|mode|type|crc32|crc64nvme|sha1|sha256))");
     private static final Pattern OTHER_ENCRYPTION =
             Pattern.compile("x-amz-(copy-source-)?server-side-encryption-(?!bucket-key-enabled)");

@@ -72,6 +72,13 @@ public enum Operation {
     PUT_BUCKET_OWNERSHIP_CONTROLS("PUT", "/bucket?ownershipControls"),
     DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "/bucket?ownershipControls"),
 
+    GET_OBJECT_LOCK_CONFIGURATION("GET", "/bucket?object-lock"),
+    PUT_OBJECT_LOCK_CONFIGURATION("PUT", "/bucket?object-lock"),
+    GET_OBJECT_RETENTION("GET", "/bucket/key?retention"),
+    PUT_OBJECT_RETENTION("PUT", "/bucket/key?retention", "versionId"),
+    GET_OBJECT_LEGAL_HOLD("GET", "/bucket/key?legal-hold"),
+    PUT_OBJECT_LEGAL_HOLD("PUT", "/bucket/key?legal-hold", "versionId"),
+
     GET_BUCKET_ACL("GET", "/bucket?acl"),
     PUT_BUCKET_ACL("PUT", "/bucket?acl"),
     GET_OBJECT_ACL("GET", "/bucket/key?acl"),
