@@ -32,10 +32,12 @@ public final class MultipartRows {
                                                     credential, acl, lock_mode, retain_until, legal_hold)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?::uuid, ?,
                     ?, ?::timestamptz, ?::boolean)""";
+    /** An ACL applies only for the key that chose it: after a reset, the owner may resume the upload of a thief. */
     private static final String FIND = """
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
-                   is_full_checksum, entity_tag, version_id, checksum::text, acl, multipart_upload.created_at,
-                   lock_mode, retain_until, legal_hold
+                   is_full_checksum, entity_tag, version_id, checksum::text,
+                   CASE WHEN credential IS NOT DISTINCT FROM ?::uuid THEN acl ELSE 'private' END AS acl,
+                   multipart_upload.created_at, lock_mode, retain_until, legal_hold
               FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid)""";
     private static final String RENEW =
@@ -84,8 +86,9 @@ public final class MultipartRows {
 
     /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */
     static Multipart get(Connection connection, int space, UUID id, Caller caller, Instant now) throws SQLException {
-        return Sql.first(connection, FIND, row -> upload(row, space, id), space, id, now,
-                seesOnlyOwn(caller), caller.credential().orElse(null)).orElseThrow(Multipart::notFound);
+        UUID credential = caller.credential().orElse(null);
+        return Sql.first(connection, FIND, row -> upload(row, space, id), credential, space, id, now,
+                seesOnlyOwn(caller), credential).orElseThrow(Multipart::notFound);
     }
 
     /** Locks an upload until the transaction ends, and postpones its expiry. Throws UPLOAD_NOT_FOUND. */

@@ -244,6 +244,20 @@ class PublicBucketsTest {
     }
 
     @Test
+    void an_upload_that_another_key_completes_is_private() {
+        try (S3Client stolen = s3.limitedClient()) {
+            String id = stolen.createMultipartUpload(start -> start.bucket(bucket).key("resumed").acl("public-read"))
+                    .uploadId();
+            String tag = owner.uploadPart(part -> part.bucket(bucket).key("resumed").uploadId(id).partNumber(1),
+                    RequestBody.fromString("secret")).eTag();
+            owner.completeMultipartUpload(end -> end.bucket(bucket).key("resumed").uploadId(id)
+                    .multipartUpload(all -> all.parts(CompletedPart.builder().partNumber(1).eTag(tag).build())));
+
+            anonymous.get("/s3/" + bucket + "/resumed").is(403);
+        }
+    }
+
+    @Test
     void a_reset_suspends_what_the_key_of_a_group_opened_although_a_colleague_added_to_it() {
         try (TestS3 robbed = TestS3.on(node, "robbed-publisher")) {
             createGroup("publishers", "publisher", "robbed-publisher");
