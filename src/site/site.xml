@@ -22,6 +22,7 @@
       <item name="Public buckets" href="s3-access.html"/>
       <item name="Object lock" href="s3-object-lock.html"/>
       <item name="S3 lifecycle rules" href="s3-lifecycle.html"/>
+      <item name="Moving in from S3" href="s3-moving-in.html"/>
       <item name="Clouds" href="clouds.html"/>
       <item name="Sharing" href="sharing.html"/>
       <item name="Desktop members" href="members.html"/>

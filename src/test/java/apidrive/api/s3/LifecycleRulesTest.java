@@ -114,14 +114,20 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void a_limited_key_neither_reads_nor_changes_rules() {
+    void limited_keys_and_other_accounts_neither_read_nor_change_rules() {
         LifecycleRule rule = rule("a").expiration(when -> when.days(1)).build();
         set(owner, rule);
 
-        try (S3Client key = s3.limitedClient("Path", bucket)) {
-            assertFails("AccessDenied", () -> set(key, rule));
-            assertFails("AccessDenied", () -> rules(key));
-            assertFails("AccessDenied", () -> key.deleteBucketLifecycle(delete -> delete.bucket(bucket)));
+        try (S3Client limited = s3.limitedClient("Path", bucket); TestS3 guest = TestS3.on(node, "lifecycle-guest")) {
+            owner.putBucketPolicy(put -> put.bucket(bucket).policy("""
+                    {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:*",
+                     "Principal": {"AWS": "lifecycle-guest"}, "Resource": ["arn:aws:s3:::%1$s", "arn:aws:s3:::%1$s/*"]
+                    }]}""".formatted(bucket)));
+            for (S3Client key : List.of(limited, guest.client())) {
+                assertFails("AccessDenied", () -> set(key, rule));
+                assertFails("AccessDenied", () -> rules(key));
+                assertFails("AccessDenied", () -> key.deleteBucketLifecycle(delete -> delete.bucket(bucket)));
+            }
         }
     }
 
