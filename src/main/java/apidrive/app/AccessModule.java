@@ -38,6 +38,7 @@ import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.log.RecentFiles;
 import apidrive.directory.origin.Reviews;
+import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.secret.JwtSigner;
@@ -95,6 +96,10 @@ final class AccessModule implements AutoCloseable {
 
     Shares shares(Directory directory, Database database) {
         return new Shares(directory, database, masterKey);
+    }
+
+    DirectoryPolicy storedPolicy() {
+        return policy.stored();
     }
 
     AccessKeys accessKeys(Database database) {

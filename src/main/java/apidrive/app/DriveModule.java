@@ -2,6 +2,7 @@ package apidrive.app;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.s3.BucketLocks;
 import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.Buckets;
+import apidrive.directory.s3.ConfiguredKey;
 import apidrive.directory.s3.KeyDeletions;
 import apidrive.directory.s3.KeyListing;
 import apidrive.directory.s3.Keys;
@@ -205,7 +207,9 @@ final class DriveModule implements AutoCloseable {
                 new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
                 new BucketGuests(database), new BucketNotifications(database), new Lifecycles(directory, database),
                 new BucketLocks(directory, database), new VersionLocks(directory, database), responder);
-        return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
+        Optional<ConfiguredKey> configured = context.config().protocols().s3Key()
+                .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));
+        return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.name.BucketName;
 import apidrive.common.sql.Page;
 import apidrive.directory.Entry;
 import apidrive.directory.s3.Multipart;

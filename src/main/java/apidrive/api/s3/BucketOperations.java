@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
+import apidrive.common.name.BucketName;
 import apidrive.directory.Bucket;
 import apidrive.directory.access.CannedAcl;
 import apidrive.directory.s3.BucketSettings;
@@ -29,7 +30,7 @@ record BucketOperations(S3Storage storage, S3Call call) {
         CannedAcl acl = Acls.ofHeader(call.request());
         Optional<String> ownership = call.request().header("x-amz-object-ownership").map(BucketPolicies::ownership);
         if (!BucketName.isHostName(call.bucket()) && !exists()) {
-            throw BucketName.invalid();
+            throw S3Error.INVALID_BUCKET_NAME.because(BucketName.RULE);
         }
         boolean isNew = LockHeaders.enablesObjectLock(call.request())
                 ? storage.buckets().createWithObjectLock(call.space(), call.bucket(), call.caller())
@@ -92,7 +93,8 @@ record BucketOperations(S3Storage storage, S3Call call) {
     }
 
     private boolean exists() {
-        return storage.buckets().list(call.space(), call.caller(), call.bucket() + "/", "").findAny().isPresent();
+        return BucketName.isUsable(call.bucket())
+                && storage.buckets().list(call.space(), call.caller(), call.bucket() + "/", "").findAny().isPresent();
     }
 
     private Optional<String> location() {

@@ -1,5 +1,7 @@
 package apidrive.api.s3;
 
+import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
+
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
@@ -13,9 +15,11 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.name.BucketName;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.right.Caller;
+import apidrive.directory.s3.ConfiguredKey;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.LargeBodies;
@@ -38,12 +42,12 @@ public final class S3Protocol implements Protocol {
     private final LargeBodies bodies = new LargeBodies();
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
-    public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Authenticator authenticator,
-            Optional<String> domain, InstantSource clock) {
+    public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Optional<ConfiguredKey> configured,
+            Authenticator authenticator, Optional<String> domain, InstantSource clock) {
         this.drives = drives;
         this.storage = storage;
         this.keys = keys;
-        this.signatures = new Signatures(keys, clock);
+        this.signatures = new Signatures(id -> configured.flatMap(key -> key.find(id)).or(() -> keys.find(id)), clock);
         this.authenticator = authenticator;
         this.domain = domain;
         this.clock = clock;
@@ -106,7 +110,10 @@ public final class S3Protocol implements Protocol {
         request.identity().ifPresent(keys::recordUse);
         Operation operation = Operation.of(request);
         Features.check(request);
-        BucketName.requireUsable(operation, request.bucket());
+        if (operation != Operation.LIST_BUCKETS && operation != Operation.CREATE_BUCKET
+                && !BucketName.isUsable(request.bucket())) {
+            throw BUCKET_NOT_FOUND.because("no bucket can have this name");
+        }
         Caller caller = authenticator.caller(http, request.identity(), Optional.empty());
         BucketResolver resolver = new BucketResolver(storage, request, caller, sender -> drives.of(sender, http));
         BucketResolver.Target target = resolver.target(operation);

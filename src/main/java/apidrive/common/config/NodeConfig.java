@@ -133,7 +133,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param s3Domain  the host name of S3 with virtual hosts, in lower case
      */
     public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict,
-            Optional<String> s3Domain, Dtfc dtfc) {
+            Optional<String> s3Domain, Optional<S3Key> s3Key, Dtfc dtfc) {
         /** Returns the domains that serve only one protocol, each with its subdomains. */
         public Map<String, ProtocolName> domains() {
             return s3Domain.map(domain -> Map.of(domain, ProtocolName.S3)).orElse(Map.of());

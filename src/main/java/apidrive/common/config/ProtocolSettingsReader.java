@@ -21,6 +21,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.common.name.BucketName;
+
 /** Reads the settings of the protocols besides the native API. */
 final class ProtocolSettingsReader {
     private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z0-9-]+)");
@@ -55,7 +57,7 @@ final class ProtocolSettingsReader {
                         .addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }
-        return new NodeConfig.Protocols(open, ports, values.flag(SOS_STRICT), s3Domain(url),
+        return new NodeConfig.Protocols(open, ports, values.flag(SOS_STRICT), s3Domain(url), s3Key(),
                 new NodeConfig.Dtfc(values.flag(DTFC_HTTPS), values.flag(DTFC_PERMANENT_DELETES),
                         (int) values.number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(),
                         values.optionalPath(DTFC_PEER_FILE),
@@ -63,11 +65,8 @@ final class ProtocolSettingsReader {
     }
 
     HifadhiConfig hifadhi(URI url, int port) {
-        for (Setting setting : List.of(Setting.HIFADHI_PASSWORD, Setting.HIFADHI_GOSSIP_INSTANCE)) {
-            if (!values.text(setting).isEmpty() && values.text(Setting.HIFADHI_SHARD_KEY).isEmpty()) {
-                values.addError(name(setting) + " needs " + name(Setting.HIFADHI_SHARD_KEY));
-            }
-        }
+        requireTogether(Setting.HIFADHI_PASSWORD, Setting.HIFADHI_SHARD_KEY);
+        requireTogether(Setting.HIFADHI_GOSSIP_INSTANCE, Setting.HIFADHI_SHARD_KEY);
         return new HifadhiConfig(
                 values.optionalText(Setting.HIFADHI_INSTANCE_NAME, HifadhiConfig::isInstanceName,
                         "must be 1 to 128 characters, without @ and slashes"),
@@ -90,6 +89,26 @@ final class ProtocolSettingsReader {
             values.addError(name(Setting.S3_DOMAIN) + " must not include the host of " + name(Setting.URL));
         }
         return Optional.of(domain);
+    }
+
+    private Optional<S3Key> s3Key() {
+        Optional<String> id = values.optionalText(Setting.S3_ACCESS_KEY, text -> text.matches("[\\w.@+=-]{3,128}"),
+                "must be 3 to 128 letters, digits, or characters of _.@+=-");
+        Optional<String> secret = values.optionalText(Setting.S3_SECRET_KEY, text -> text.matches("[!-~]{8,128}"),
+                "must be 8 to 128 printable ASCII characters, without spaces");
+        List<String> buckets = values.list(Setting.S3_BUCKETS);
+        buckets.stream().filter(bucket -> !BucketName.isHostName(bucket))
+                .forEach(bucket -> values.addError(name(Setting.S3_BUCKETS) + ": " + bucket + ": " + BucketName.RULE));
+        requireTogether(Setting.S3_ACCESS_KEY, Setting.S3_SECRET_KEY);
+        requireTogether(Setting.S3_SECRET_KEY, Setting.S3_ACCESS_KEY);
+        requireTogether(Setting.S3_BUCKETS, Setting.S3_ACCESS_KEY);
+        return id.flatMap(known -> secret.map(text -> new S3Key(known, text, buckets)));
+    }
+
+    private void requireTogether(Setting setting, Setting needed) {
+        if (!values.text(setting).isEmpty() && values.text(needed).isEmpty()) {
+            values.addError(name(setting) + " needs " + name(needed));
+        }
     }
 
     private Optional<SharedKey> headerKey(Setting setting) {

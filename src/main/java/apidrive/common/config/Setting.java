@@ -69,6 +69,10 @@ public enum Setting {
             + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
     S3_DOMAIN("", "Host name for S3 with virtual hosts, such as s3.example.org: this name and "
             + "all names below it serve only S3"),
+    S3_ACCESS_KEY("", "Id of an S3 access key that needs no account page, for compose files and CI; its first use "
+            + "creates the account s3, and makes a new drive private"),
+    S3_SECRET_KEY("", "Secret of that key: 8 to 128 characters, and long and random if strangers can reach the node"),
+    S3_BUCKETS("", "Buckets to create for that key, comma-separated"),
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
     DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; health checks, dtfc servers and "
             + "requests from this machine are exempt"),
@@ -202,7 +206,8 @@ public enum Setting {
 
     /** Whether the value must not be shown. */
     public boolean isSecret() {
-        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || name().endsWith("_CLIENT_SECRET");
+        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || this == S3_SECRET_KEY
+                || name().endsWith("_CLIENT_SECRET");
     }
 
     static boolean isEnvironmentKey(String key) {

@@ -31,6 +31,9 @@ import apidrive.directory.share.Shares;
 
 /** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
 public final class Accounts {
+    /** The name of the account that owns the access key from the settings. No other account can have it. */
+    public static final String OF_SETTINGS = "s3";
+
     private static final int MAX_SUGGESTIONS = 20;
     private static final int MAX_BY_REGISTRATION = 100_000;  // accounts in the drive; administrators can add more
     private static final String SELECT = """
@@ -156,9 +159,20 @@ public final class Accounts {
         return lock(connection, name);
     }
 
+    /** Returns the account {@link #OF_SETTINGS}, which it creates if needed. Locks it until the transaction ends. */
+    public static Account lockAccountOfSettings(Connection connection, Audit.Actor actor) throws SQLException {
+        Optional<UUID> id = Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), OF_SETTINGS,
+                OF_SETTINGS, false, false);
+        if (id.isPresent()) {
+            Spaces.create(connection, OF_SETTINGS, id.get());
+            Audit.recordSuccess(connection, actor, "create-account", OF_SETTINGS);
+        }
+        return lock(connection, OF_SETTINGS);
+    }
+
     /** Whether no account may have this name. */
     static boolean isReserved(String name) {
-        return FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME).contains(name);
+        return FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME, OF_SETTINGS).contains(name);
     }
 
     /**

@@ -131,6 +131,11 @@ public final class Credentials {
                 ? Optional.of(credential(row)) : Optional.<Credential>empty(), token.id())).flatMap(found -> found);
     }
 
+    /** Returns a credential without checking a secret; empty if it is unknown, has ended, or is disabled. */
+    public Optional<Credential> find(UUID id) {
+        return database.first(BY_ID, Credentials::credential, id);
+    }
+
     /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
     public Optional<Identity> authenticate(String text) {
         Optional<Credential> found = find(text).filter(credential -> credential.kind().isToken());

@@ -299,6 +299,7 @@ class MultipartTest {
 
     @Test
     void a_slow_completion_reports_its_outcome_after_status_200() throws SQLException {
+        client.putBucketVersioning(r -> r.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
         Sending upload = start().through(atPeer);
         Sending damaged = start();
         CompletedPart part = upload.part(1, SMALL);
@@ -319,6 +320,8 @@ class MultipartTest {
             assertThat(good).succeedsWithin(MAX_WAIT).satisfies(answer -> {
                 assertThat(answer.location()).isEqualTo(network.node(1).uri("/s3/" + bucket + "/file").toString());
                 assertThat(answer.sdkHttpResponse().firstMatchingHeader("Transfer-Encoding")).contains("chunked");
+                assertThat(answer.versionId()).isNotNull()
+                        .isEqualTo(client.headObject(r -> r.bucket(bucket).key("file")).versionId());
             });
             assertThatThrownBy(bad::get).hasMessageContaining("CRC32 is").hasMessageContaining("Status Code: 200");
         }

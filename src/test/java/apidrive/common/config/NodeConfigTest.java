@@ -52,7 +52,7 @@ class NodeConfigTest {
         assertThat(config.chunks().read().readers()).isBetween(2, 7);
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 16, 32, 64, Duration.ofDays(1)));
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
-                Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(),
+                Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(), Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
                 .isEqualTo(new NodeConfig.Access(Optional.empty(), Optional.empty(),
@@ -189,7 +189,7 @@ class NodeConfigTest {
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB),
                 Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
                 9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)),
-                false, Optional.empty(),
+                false, Optional.empty(), Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols().open())
                 .isEmpty();

@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,10 +39,11 @@ public final class Signatures {
     public record Signer(Identity identity, Optional<SignatureV4> chunks) {
     }
 
-    private final AccessKeys keys;
+    private final Function<String, Optional<AccessKeys.Key>> keys;
     private final InstantSource clock;
 
-    public Signatures(AccessKeys keys, InstantSource clock) {
+    /** {@code keys} finds an access key by its id. */
+    public Signatures(Function<String, Optional<AccessKeys.Key>> keys, InstantSource clock) {
         this.keys = keys;
         this.clock = clock;
     }
@@ -134,7 +136,7 @@ public final class Signatures {
     }
 
     private AccessKeys.Key key(String id) {
-        return keys.find(id).orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because(
+        return keys.apply(id).orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because(
                 "The access key is unknown, has ended, or was encrypted with another master key."));
     }
 
