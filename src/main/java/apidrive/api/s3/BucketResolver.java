@@ -10,6 +10,7 @@ import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.FilePath;
 import apidrive.directory.access.BucketNames;
+import apidrive.directory.account.Identity;
 import apidrive.directory.right.BucketAction;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Drive;
@@ -112,10 +113,14 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Funct
         return new Target(space, drives.apply(caller()));
     }
 
-    /** The space of the key: that of its account, or of a group. Empty for an anonymous request. */
+    /** The space of an access key: that of its account, or of a group. */
+    static String spaceOf(Identity key) {
+        return key.limit().path().map(FilePath::space).orElse(key.name());
+    }
+
+    /** Empty for an anonymous request. */
     private Optional<String> ownSpace() {
-        return request.identity()
-                .map(identity -> identity.limit().path().map(FilePath::space).orElse(identity.name()));
+        return request.identity().map(BucketResolver::spaceOf);
     }
 
     /** S3 addresses only the key's space, so a key for that whole space needs no further limit. */

@@ -25,6 +25,9 @@ final class Operations {
             case GET_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).get();
             case PUT_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).put();
             case DELETE_BUCKET_ENCRYPTION -> new BucketEncryption(storage, call).delete();
+            case GET_BUCKET_CORS -> new BucketCors(storage, call).get();
+            case PUT_BUCKET_CORS -> new BucketCors(storage, call).put();
+            case DELETE_BUCKET_CORS -> new BucketCors(storage, call).delete();
 
             case GET_BUCKET_LIFECYCLE_CONFIGURATION -> new BucketLifecycle(storage, call).get();
             case PUT_BUCKET_LIFECYCLE_CONFIGURATION -> new BucketLifecycle(storage, call).put();

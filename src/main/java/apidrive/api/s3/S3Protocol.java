@@ -71,28 +71,35 @@ public final class S3Protocol implements Protocol {
 
     @Override
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
-        return ErrorAnswers.of(cause, request);
+        return new CrossOrigin(request).expose(ErrorAnswers.of(cause, request));
     }
 
     private void respond(HttpServletRequest http, HttpServletResponse response) throws IOException {
         response.setHeader(ErrorAnswers.REQUEST_ID, ErrorAnswers.newRequestId());
-        SlowAnswer slow = new SlowAnswer(http, response);
+        CrossOrigin cors = new CrossOrigin(http);
+        SlowAnswer slow = new SlowAnswer(http, response, cors);
         Answer answer;
         try {
-            answer = answer(http, slow);
+            answer = answer(http, cors, slow);
         } catch (IOException | RuntimeException e) {
             answer = ErrorAnswers.of(e, http);
         }
         slow.finish(answer);
     }
 
-    private Answer answer(HttpServletRequest http, SlowAnswer slow) throws IOException {
+    private Answer answer(HttpServletRequest http, CrossOrigin cors, SlowAnswer slow) throws IOException {
         RequestHead head = RequestHead.of(http, S3Address.of(http, domain));
-        if (PostForm.isForm(head)) {
-            PostForm form = PostForm.read(head, http.getInputStream(), signatures, clock.instant());
-            return form.answer(execute(http, form.request(), slow));
+        if (head.method().equals("OPTIONS")) {
+            cors.readRules(storage.settings(), signatures.namedInUrl(head), head.bucket());
+            return cors.preflight();
         }
-        return execute(http, authenticate(http, head), slow);
+        Optional<PostForm> form = !PostForm.isForm(head) ? Optional.empty()
+                : Optional.of(PostForm.read(head, http.getInputStream(), signatures, clock.instant()));
+        S3Request request = form.isPresent() ? form.get().request() : authenticate(http, head);
+        cors.readRules(storage.settings(), request.identity(), request.bucket());
+        cors.requireAllowed();
+        Answer answer = execute(http, request, slow);
+        return form.map(sent -> sent.answer(answer)).orElse(answer);
     }
 
     private S3Request authenticate(HttpServletRequest http, RequestHead head) throws IOException {

@@ -23,12 +23,14 @@ final class SlowAnswer {
 
     private final HttpServletRequest http;
     private final HttpServletResponse response;
+    private final CrossOrigin cors;
     private long silentSince = System.nanoTime();
     private boolean hasBegun;
 
-    SlowAnswer(HttpServletRequest http, HttpServletResponse response) {
+    SlowAnswer(HttpServletRequest http, HttpServletResponse response, CrossOrigin cors) {
         this.http = http;
         this.response = response;
+        this.cors = cors;
     }
 
     /**
@@ -65,7 +67,7 @@ final class SlowAnswer {
 
     private void send(Answer answer) throws IOException {
         ContentHeaders.sandbox(answer.header("Content-Type").orElse("")).forEach(answer::with);
-        answer.write(response);
+        cors.expose(answer).write(response);
     }
 
     private void write(String text) throws IOException {

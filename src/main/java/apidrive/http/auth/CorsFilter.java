@@ -57,7 +57,7 @@ public final class CorsFilter implements Filter {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
         response.setHeader("Vary", "Origin");
-        if (!AuthHeaders.isCrossOrigin(request)) {
+        if (!AuthHeaders.isCrossOrigin(request) || routes.apply(request).origins() == Route.Origins.OWN) {
             chain.doFilter(request, response);
             return;
         }

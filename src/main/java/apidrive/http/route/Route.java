@@ -19,8 +19,11 @@ public record Route(String path, Server server, Callers callers, Threads threads
      */
     public enum Threads { HEALTH, PEER, CHUNK, ADMIN, CLIENT }
 
-    /** What pages of other origins may do: nothing; read, and write if the settings list them; or both. */
-    public enum Origins { NONE, READ, WRITE }
+    /**
+     * What pages of other origins may do: nothing; read, and write if the settings list them; both; or what the
+     * protocol decides by its own rules.
+     */
+    public enum Origins { NONE, READ, WRITE, OWN }
 
     /** The properties that only some routes have. */
     public enum Flag {

@@ -76,7 +76,7 @@ public final class RouteTable {
 
         /{api/*,accounts/*,health/*,metrics/*}      none      public   client   none     any-case
 
-        /s3/*                                       protocol  own      client   write    directory
+        /s3/*                                       protocol  own      client   own      directory
         /hifadhi/*                                  protocol  own      client   write    directory
         /{dav/*,cloudstrype/*}                      protocol  own      client   read     directory
         /sos/*                                      protocol  public   client   read     directory

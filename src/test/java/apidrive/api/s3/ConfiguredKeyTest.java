@@ -27,7 +27,8 @@ class ConfiguredKeyTest {
 
                 assertThat(s3.listBuckets().buckets()).map(bucket -> bucket.name()).containsExactly("data", "logs");
                 assertThat(TestClient.of(node).status("PUT", "/api/drive/files/public/a")).isEqualTo(401);
-                assertThat(node.directory().number("SELECT count(encrypted_secret) FROM directory.credential")).isZero();
+                assertThat(node.directory().number("SELECT count(encrypted_secret) FROM directory.credential"))
+                        .isZero();
             }
             try (TestNode node = TestNode.start(database, settings("second-secret"));
                     S3Client old = client(node, "first-secret"); S3Client s3 = client(node, "second-secret")) {

@@ -40,6 +40,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
 import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
+import software.amazon.awssdk.services.s3.model.CORSRule;
 
 /** The HTTP side of S3. The AWS SDK signs requests; the tests change them and send them over a socket. */
 class SignaturesTest {
@@ -207,6 +208,30 @@ class SignaturesTest {
         assertThat(new Call("PUT", "/s3/box/cors").with("Origin", "https://app.test").send())
                 .contains("200 OK", "Access-Control-Allow-Origin: *");
         assertThat(s3.person().read("/s3/box/cors")).as("with a cookie").contains("AccessDenied");
+    }
+
+    @Test
+    void the_cors_rules_of_a_bucket_limit_the_pages_that_use_it() throws IOException {
+        s3.client().createBucket(request -> request.bucket("ruled"));
+        s3.client().putBucketCors(request -> request.bucket("ruled").corsConfiguration(all -> all.corsRules(
+                CORSRule.builder().allowedOrigins("https://*.app.test").allowedMethods("GET", "PUT")
+                        .allowedHeaders("content-*").exposeHeaders("ETag").maxAgeSeconds(60).build())));
+        String url = "/s3/ruled/a?AWSAccessKeyId=" + s3.key().accessKeyId();
+        TestClient page = TestClient.of(node).with("Origin", "https://www.app.test");
+        TestClient asking = page.with("Access-Control-Request-Method", "PUT");
+
+        assertThat(List.of(asking.with("Access-Control-Request-Headers", "Content-Type"),
+                asking.with("Access-Control-Request-Headers", "content-type, x-other"),
+                page.with("Access-Control-Request-Method", "DELETE"))).map(client -> client.status("OPTIONS", url))
+                .containsExactly(200, 403, 403);
+        assertThat(new Call("PUT", "/s3/ruled/a").with("Origin", "https://www.app.test").send()).contains("200 OK",
+                "Access-Control-Allow-Origin: https://www.app.test", "Access-Control-Expose-Headers: ETag");
+        assertThat(new Call("GET", "/s3/ruled/a").with("Origin", "https://other.test").send()).contains("200 OK")
+                .doesNotContain("Access-Control");
+        assertThat(new Call("PUT", "/s3/ruled/b").with("Origin", "https://other.test").send()).contains("403");
+
+        s3.client().deleteBucketCors(request -> request.bucket("ruled"));
+        assertThat(new Call("GET", "/s3/ruled?cors").send()).contains("404", "NoSuchCORSConfiguration");
     }
 
     @Test

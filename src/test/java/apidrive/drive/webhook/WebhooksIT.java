@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.FilterRule;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 
@@ -101,7 +102,8 @@ class WebhooksIT {
                     "Filters", List.of()).text("Arn").orElseThrow();
             QueueConfiguration queue = QueueConfiguration.builder().id("jpg").queueArn(arn)
                     .eventsWithStrings("s3:ObjectCreated:*").filter(filter -> filter.key(key -> key.filterRules(
-                            rule -> rule.name("prefix").value("a&"), rule -> rule.name("suffix").value(".jpg"))))
+                            FilterRule.builder().name("prefix").value("a&").build(),
+                            FilterRule.builder().name("suffix").value(".jpg").build())))
                     .build();
 
             notify(client, bucket, queue);

@@ -25,6 +25,7 @@ public enum S3Error {
     NO_LOCK_OF_BUCKET(404, "ObjectLockConfigurationNotFoundError"),
     NO_LOCK_OF_VERSION(404, "NoSuchObjectLockConfiguration"),
     NO_SUCH_BUCKET_POLICY(404, "NoSuchBucketPolicy"),
+    NO_SUCH_CORS_CONFIGURATION(404, "NoSuchCORSConfiguration"),
     NO_SUCH_KEY(404, "NoSuchKey"),
     NO_SUCH_LIFECYCLE_CONFIGURATION(404, "NoSuchLifecycleConfiguration"),
     NO_SUCH_PUBLIC_ACCESS_BLOCK(404, "NoSuchPublicAccessBlockConfiguration"),

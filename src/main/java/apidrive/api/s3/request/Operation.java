@@ -30,6 +30,9 @@ public enum Operation {
     GET_BUCKET_ENCRYPTION("GET", "/bucket?encryption"),
     PUT_BUCKET_ENCRYPTION("PUT", "/bucket?encryption"),
     DELETE_BUCKET_ENCRYPTION("DELETE", "/bucket?encryption"),
+    GET_BUCKET_CORS("GET", "/bucket?cors"),
+    PUT_BUCKET_CORS("PUT", "/bucket?cors"),
+    DELETE_BUCKET_CORS("DELETE", "/bucket?cors"),
 
     GET_BUCKET_LIFECYCLE_CONFIGURATION("GET", "/bucket?lifecycle"),
     PUT_BUCKET_LIFECYCLE_CONFIGURATION("PUT", "/bucket?lifecycle"),

@@ -55,6 +55,13 @@ public final class Signatures {
         return isSigned ? Optional.of(checkSigned(head)) : Optional.empty();
     }
 
+    /** Returns the key that a presigned URL names, without checking its signature. This authenticates nothing. */
+    public Optional<Identity> namedInUrl(RequestHead head) {
+        return Optional.ofNullable(head.parameters().get("X-Amz-Credential")).map(text -> text.split("/", 2)[0])
+                .or(() -> Optional.ofNullable(head.parameters().get("AWSAccessKeyId"))).flatMap(keys)
+                .map(AccessKeys.Key::identity);
+    }
+
     private Signer checkSigned(RequestHead head) {
         try {
             return checkExactly(head);
