@@ -123,5 +123,5 @@ function moved(it, { from, to }) {
 /** The detail of a share begins with its kind and its recipient. */
 function recipientOf(detail) {
   const [kind, name] = detail.split(' ');
-  return { link: 'by a link', everybody: 'with everyone' }[kind] ?? `with ${name}`;
+  return { link: 'by a link', everybody: 'with everyone', bucket: 'as an S3 bucket' }[kind] ?? `with ${name}`;
 }

@@ -44,7 +44,8 @@ export async function share({ Space, Path }) {
 }
 
 export async function rename(item) {
-  announceChange(await askName({ title: `Rename ${describe([item])}`, label: 'Rename', name: item.Name },
+  const notes = moveWarning([item], parentOf(item));
+  announceChange(await askName({ title: `Rename ${describe([item])}`, label: 'Rename', name: item.Name, notes },
     (name) => api.move(item, into(parentOf(item), item, name))));
 }
 

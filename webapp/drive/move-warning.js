@@ -1,8 +1,8 @@
-// Says what a move to another space does to shares, links and earlier versions.
+// Says what a move does to shares, links and earlier versions.
 
 import { el } from '../shared/dom.js';
 import { count } from '../shared/format.js';
-import { nameOf, subjectOf } from '../shared/shares.js';
+import { isBucket, nameOf, subjectOf } from '../shared/shares.js';
 import { PUBLIC, account, contains, isOwn, isReceived } from './account.js';
 
 const MOST_NAMED = 5; // shares, so that the buttons of the dialog stay in view
@@ -13,13 +13,16 @@ const isValid = ({ EndsAt }) => !EndsAt || Date.parse(EndsAt) > Date.now();
 /** Returns the elements to show before `items` move into `folder`. */
 export function moveWarning(items, folder) {
   const leaving = items.filter((item) => item.Space !== folder.Space);
+  const closing = account.shares.filter((share) => isBucket(share) && items.some((item) => contains(item, share)))
+    .map((share) => warning(`The bucket “${nameOf(share)}” loses its S3 policy and ACLs, and is closed to others.`));
   if (leaving.length === 0) {
-    return [];
+    return closing;
   }
   const isByCopy = [folder, ...leaving].some(({ Space }) => Space === PUBLIC);
   const ending = account.shares.filter((share) => leaving.some((item) => contains(item, share)) && isValid(share)
-    && (!isOwn(folder) || share.IsSuspended));
+    && !isBucket(share) && (!isOwn(folder) || share.IsSuspended));
   return [
+    ...closing,
     isByCopy ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
       : el('p', { class: 'soft' }, 'Earlier versions move here too.'),
     !isByCopy && isReceived(folder) && leaving.some(isReceived) && warning('Any links and shares of the owner end.'),

@@ -14,14 +14,15 @@ const TAKEN = 'This name is already used in this folder. Choose another one.';
 const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
 
 /** Asks until `act` succeeds with a name. Resolves with the result of `act`, or with null if the user cancels. */
-export function askName({ title, label, name = '' }, act) {
+export function askName({ title, label, name = '', notes = [] }, act) {
   const dialog = openDialog(title);
   const warning = el('p', { class: 'name-warning', role: 'status' }, name && windowsWarning(name));
   const nameField = field('Name', { name: 'name', value: name, required: true, ...VERBATIM, input: ({ target }) => {
     warning.textContent = windowsWarning(target.value.trim());
   } });
   let result = null;
-  dialog.show(form([nameField, warning], [button('Cancel', dialog.close, 'quiet'), submit(label)], async (values) => {
+  const buttons = [button('Cancel', dialog.close, 'quiet'), submit(label)];
+  dialog.show(form([nameField, warning, ...notes], buttons, async (values) => {
     if (values.name !== name) {
       result = await act(checked(values.name.trim())).catch(withMessages({ 409: TAKEN }));
     }

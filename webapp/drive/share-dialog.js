@@ -8,7 +8,7 @@ import {
 import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
-import { actionsOf, allShares, isFolder, nameOf, subjectOf, termsOf } from '../shared/shares.js';
+import { actionsOf, allShares, isBucket, isFolder, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 
 const READ = ['see read', 'See and download'];
 const ADD = ['see read add', 'See, download and add files'];
@@ -144,10 +144,16 @@ function rightsField(legend, target) {
 const chosenRights = (values) => (values.rights === CUSTOM[0] ? Object.keys(RIGHTS).filter((name) => values[name])
   : values.rights.split(' '));
 
+function shareTile(share) {
+  if (isBucket(share)) {
+    return iconTile('globe');
+  }
+  return share.With ? faceTile(share.With) : iconTile('link');
+}
+
 /** Lists the shares of the target in `box`. */
 async function showExisting(box, target) {
-  const shareRow = (share) => row({ tile: share.With ? faceTile(share.With) : iconTile('link'), name: subjectOf(share),
-    about: termsOf(share) },
+  const shareRow = (share) => row({ tile: shareTile(share), name: subjectOf(share), about: termsOf(share) },
     share.Url && iconButton('qr', 'QR code', nameOf(target), () => openDialog(`Link to “${nameOf(target)}”`)
       .show(copyField('Link', share.Url, 'primary'), qrCode(share.Url))),
     ...actionsOf(share, () => showExisting(box, target)));

@@ -3,7 +3,7 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
-import { isFolder, subjectOf } from '../shared/shares.js';
+import { isBucket, isFolder, subjectOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
@@ -26,7 +26,7 @@ const SHARED_WITH = {
   title: 'Shared with',
   text: (item) => {
     const shares = sharesOf(item);
-    const people = shares.filter((share) => share.Kind !== 'link').map((share) => share.With ?? 'Everyone');
+    const people = shares.filter((share) => share.Kind !== 'link').map(subjectOf);
     const links = shares.length - people.length;
     return distinct(links > 0 ? [...people, plural(links, 'link')] : people);
   },
@@ -96,7 +96,8 @@ function audienceOf(folder) {
   if (folder.Space === PUBLIC) {
     return 'Everyone who can use this server can open these files.';
   }
-  const shares = account.shares.filter((share) => contains(share, folder) && share.Rights.includes('see'));
+  const shares = account.shares.filter((share) => contains(share, folder) && share.Rights.includes('see')
+    && !(isBucket(share) && share.With === null));
   return shares.length > 0 && `Shared with ${distinct(shares.map(subjectOf)).toLowerCase()}`;
 }
 

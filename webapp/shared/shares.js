@@ -7,6 +7,7 @@ import { fileTile, folderTile } from './icons.js';
 import { plural, until } from './format.js';
 
 const VERBS = { see: 'see', read: 'download', add: 'add', change: 'change', delete: 'delete' };
+const AUDIENCES = new Map([['everybody', 'Anyone'], ['all accounts', 'All accounts'], [null, 'S3 clients']]);
 const list = new Intl.ListFormat('en-GB');
 
 export const isFolder = ({ Path }) => Path === '' || Path.endsWith('/');
@@ -17,8 +18,11 @@ export const tileOf = (share) => (isFolder(share) ? folderTile() : fileTile(shar
 
 export const urlOf = ({ Space, Path }) => drive(`files/${encodePath(`${Space}/${Path}`)}`);
 
-export const subjectOf = (share) => ({ link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind]
-  ?? share.With);
+/** Whether the share stands for the S3 policy and ACLs of a bucket. */
+export const isBucket = ({ Kind }) => Kind === 'bucket';
+
+export const subjectOf = (share) => (isBucket(share) ? AUDIENCES.get(share.With) ?? share.With
+  : { link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind] ?? share.With);
 
 /** Describes a share, for example "can see and download · until 12 Jan · with password". */
 export function termsOf(share) {
@@ -26,6 +30,10 @@ export function termsOf(share) {
     return 'suspended until it is reviewed';
   }
   const verbs = Object.keys(VERBS).filter((right) => share.Rights.includes(right)).map((right) => VERBS[right]);
+  if (isBucket(share)) {
+    return share.With === null ? 'have no access at present'
+      : `can ${list.format(verbs)} files, as far as the bucket’s S3 rules allow`;
+  }
   return [
     share.Rights.includes('see') ? `can ${list.format(verbs)}` : 'can only add files',
     until(share.EndsAt),
@@ -38,9 +46,10 @@ export function termsOf(share) {
 /** The buttons of a share's row. */
 export function actionsOf(share, onDeleted) {
   const name = nameOf(share);
-  const [label, text] = share.Kind === 'link'
-    ? ['Delete link', `This link to “${name}” stops working. You cannot undo this.`]
-    : ['Stop sharing', `“${name}” will no longer be shared with ${share.With ?? 'everyone'}.`];
+  const [label, text] = {
+    link: ['Delete link', `This link to “${name}” stops working. You cannot undo this.`],
+    bucket: ['Close bucket', `“${name}” loses its S3 policy and all its ACLs. You cannot undo this.`],
+  }[share.Kind] ?? ['Stop sharing', `“${name}” will no longer be shared with ${share.With ?? 'everyone'}.`];
   const remove = () => send('DELETE', drive(`shares/${share.Id}`)).then(onDeleted);
   return [
     share.Url && button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),

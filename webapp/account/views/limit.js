@@ -10,22 +10,24 @@ const ACCESS = {
   read: ['Only read'],
 };
 
-/** Returns the fields `space`, `folder` and `access`. `isOwnOnly` leaves out the spaces of groups. */
-export async function limitFields(account, isOwnOnly) {
+/** Returns the fields `space`, `folder` and `access`. An access key, which `isForS3`, always has one space. */
+export async function limitFields(account, isForS3) {
   const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
     ['account', 'encryption'].map((route) => send('GET', drive(route))));
-  const spaces = all.map(({ Name }) => Name).filter((name) => !isOwnOnly || name === account);
-  const where = select('Where', 'space', [['', isOwnOnly ? 'All my buckets' : 'All files that I can open'],
-    ...spaces.map((name) => [name, isOwnOnly ? 'One bucket or folder' : `Only in ${titleOf(name, account)}`])]);
+  const bucketsOf = (name) => (name === account ? 'One of my buckets' : `The buckets of ${name}`);
+  const where = select('Where', 'space', [['', isForS3 ? 'All my buckets' : 'All files that I can open'],
+    ...all.map(({ Name }) => [Name, isForS3 ? bucketsOf(Name) : `Only in ${titleOf(Name, account)}`])]);
   const suggestions = el('datalist', { id: 'folder-suggestions' });
-  const folder = field(isOwnOnly ? 'Bucket or folder' : 'Folder (optional)',
-    { name: 'folder', list: suggestions.id, placeholder: 'backups/laptop', required: isOwnOnly, ...VERBATIM },
+  const folder = field(isForS3 ? 'Bucket or folder' : 'Folder (optional)',
+    { name: 'folder', list: suggestions.id, ...VERBATIM },
     'If you rename, move or delete this folder, the program loses its access.');
   const [choice, input] = [where.querySelector('select'), folder.querySelector('input')];
   const suggest = suggester(suggestions);
   const update = () => {
     // the names in an encrypted space must not reach the server
     folder.hidden = input.disabled = choice.value === '' || encrypted.some(({ Name }) => Name === choice.value);
+    input.required = isForS3 && choice.value === account;
+    input.placeholder = isForS3 && !input.required ? 'All buckets' : 'backups/laptop';
     if (!input.disabled) {
       suggest(choice.value, pathOf(input.value).replace(/[^/]*$/, ''));
     }

@@ -6,7 +6,7 @@ import { button, confirmAction, form, openDialog, option, submit } from '../../s
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { empty, head, paged, row } from '../../shared/parts.js';
-import { nameOf, subjectOf, termsOf } from '../../shared/shares.js';
+import { isBucket, nameOf, subjectOf, termsOf } from '../../shared/shares.js';
 
 const REVIEW = drive('account/review');
 const GONE = 'You cannot undo this.';
@@ -30,7 +30,8 @@ function describeRule({ IsEnabled, Prefix, Days, Date: day, NoncurrentDays, Kept
 const KINDS = {
   share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
     Details.Path === '' ? `All files of ${Details.Space}, shared` : `“${nameOf(Details)}”, shared`,
-    [`${subjectOf(Details)} ${termsOf({ ...Details, IsSuspended: false })}`,
+    [isBucket(Details) ? 'A bucket that an S3 policy or ACL opens to others'
+      : `${subjectOf(Details)} ${termsOf({ ...Details, IsSuspended: false })}`,
       Details.Path && `${Details.Space}/${Details.Path}`].filter(Boolean).join(' · '),
     `The share ends. No file is deleted. ${GONE}`],
   store: ({ Name, Space, Details }) => [Details.Kind === 'member' ? 'screen' : 'cloud', `Storage “${Name}”`,

@@ -24,7 +24,8 @@ export const rules = {
     const checkbox = (name, checked, label, hint) => option(label, { type: 'checkbox', name, checked }, hint);
     const choices = form([
       group('PublicAccess', 'Without signing in, people and programs may',
-        !policy.IsOpenNetwork && access('none', 'Only open the links that they get', 'The drive is private.'),
+        !policy.IsOpenNetwork && access('none', 'Only open the links that they get',
+          'The drive is private, except for public buckets.'),
         access('read', 'Also read public files'),
         access('write', 'Also read and add public files', 'Together they get a limited share of the space.')),
       group('Registration', 'New accounts', checkbox('registration', policy.Registration,
@@ -37,6 +38,8 @@ export const rules = {
       group('PeopleAddStores', 'Clouds, computers and webhooks', checkbox('stores', policy.PeopleAddStores,
         'People can keep their files in their own clouds and computers, and add webhooks',
         'Otherwise only administrators add these.')),
+      group('PublicBuckets', 'S3', checkbox('buckets', policy.PublicBuckets, 'People can make their buckets public',
+        'Without this, the buckets that are public now are closed too. You find them under Shares.')),
       field('Longest retention of S3 object lock in days', {
         name: 'retention', type: 'number', min: 1, max: 1e5, required: true, value: policy.MaxRetentionDays,
       }, 'Not even an administrator can delete a locked file early. A lower number ends no lock that exists.'),
@@ -48,6 +51,7 @@ export const rules = {
         Registration: 'registration' in values,
         DefaultQuota: values.quota === '' ? null : Math.round(values.quota * GB),
         PeopleAddStores: 'stores' in values,
+        PublicBuckets: 'buckets' in values,
         MaxRetentionDays: Number(values.retention),
         OlderProtocols: OLDER_PROTOCOLS.map(([name]) => name).filter((name) => name in values),
       }));

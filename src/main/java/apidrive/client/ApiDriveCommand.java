@@ -13,6 +13,7 @@ import apidrive.client.cli.Table;
 import apidrive.client.cli.Version;
 import apidrive.client.crypto.EncryptionCommand;
 import apidrive.client.desktop.DesktopCommand;
+import apidrive.client.files.AccessKeyCommand;
 import apidrive.client.files.CatCommand;
 import apidrive.client.files.CpCommand;
 import apidrive.client.files.DrivePath;
@@ -46,7 +47,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
             CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
-            StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
+            AccessKeyCommand.class, StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
@@ -56,7 +57,7 @@ public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
             new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "rewind",
-                    "spaces"),
+                    "spaces", "access-key"),
             new Group("Encryption", "encryption"),
             new Group("Links and sharing", "share", "shares", "unshare", "get", "webhook"),
             new Group("Storage", "storage", "member"),

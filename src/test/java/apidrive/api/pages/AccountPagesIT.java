@@ -226,6 +226,38 @@ class AccountPagesIT {
     }
 
     @Test
+    void a_member_creates_the_key_of_a_group_and_closes_a_public_bucket() {
+        try (TestS3 s3 = TestS3.on(node, "pia")) {
+            TestClient admin = TestAccounts.administrator(node);
+            admin.ok("POST", "/api/admin/accounts", "Name", "press", "IsGroup", true);
+            admin.ok("PUT", "/api/admin/accounts/press/members/pia");
+            s3.client().createBucket(create -> create.bucket("photos").acl("public-read"));
+            TestClient.of(node).get("/s3/photos").is(200);
+            open("/account/#apps");
+            browser.type("name", "pia", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+            browser.click("New access key");
+            browser.type("name", "Website", Keys.TAB, Keys.TAB, Keys.END);
+            browser.click("Create access key");
+            browser.click("Done");
+            browser.awaitText("Read, change and delete: press");
+
+            open("/drive/#files/pia/");
+            browser.click("Actions: photos");
+            browser.click("Rename");
+            browser.awaitText("is closed to others");
+            browser.click("Cancel");
+            browser.click("Actions: photos");
+            browser.click("Share");
+            browser.awaitText("as far as the bucket");
+            browser.assertFitsAndIsAccessible("share-bucket");
+            browser.click("Close bucket: photos");
+            browser.click("Close bucket");
+
+            browser.await("a closed bucket", () -> TestClient.of(node).status("GET", "/s3/photos") == 403);
+        }
+    }
+
+    @Test
     void an_app_password_is_limited_to_adding_in_a_folder() {
         String dana = register("dana");
         call(dana, "PUT", "files/dana/Backups/Laptop/old.txt", "old");

@@ -253,6 +253,17 @@ class LoginIT {
     }
 
     @Test
+    void an_access_key_needs_the_password_and_remembers_its_folder() throws IOException {
+        ok("ada", "mkdir", "drive:/bucket");
+
+        assertThat(ok("ada", "access-key", "nightly", "--folder", "drive:@ada/bucket", "--access", "add",
+                "--login-password-file", password)).contains("AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=");
+
+        assertThat(node.directory().texts("SELECT concat_ws(' ', kind, folder_space, folder_path, access) "
+                + "FROM directory.credential WHERE name = 'nightly'")).containsExactly("access-key ada bucket/ add");
+    }
+
+    @Test
     void a_link_has_its_limits_and_ends_with_unshare() throws IOException {
         ok("ada", "cp", file("linked"), "drive:/");
         String url = ok("ada", "share", "drive:/linked", "--password-file", file("open sesame"), "--max-downloads", 3,

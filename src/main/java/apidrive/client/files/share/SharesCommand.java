@@ -53,6 +53,9 @@ public final class SharesCommand extends Subcommand {
     private static String line(Document share) {
         List<?> rights = share.get("Rights", List.class).orElse(List.of());
         String recipient = share.text("With").map(name -> "with " + name).orElse(Table.value(share, "Kind"));
+        if (Table.value(share, "Kind").equals("bucket")) {
+            recipient = share.text("With").map(names -> "bucket open to " + names).orElse("bucket, closed for now");
+        }
         List<String> parts = new ArrayList<>(List.of(Table.value(share, "Id"), path(share),
                 share.text("Url").orElse(recipient),
                 rights.stream().map(String::valueOf).collect(Collectors.joining(","))));

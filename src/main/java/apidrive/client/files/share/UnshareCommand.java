@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code unshare}: removes shares. */
 @Command(name = "unshare", mixinStandardHelpOptions = true,
-    description = "Removes shares and links. The files stay as they are.")
+    description = "Removes shares and links, and closes public buckets. The files stay as they are.")
 public final class UnshareCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ID", arity = "1..*", description = "The ids that apidrive shares prints.")
     private List<String> ids;
