@@ -65,6 +65,7 @@ class BucketAccessTest {
                 .containsExactly("new", "old");
         assertThat(List.of(top + "secret", top, top + "public/", top + "public/?zip", top + "public/a?version=1"))
                 .allSatisfy(path -> assertThat(other.get(path).status()).isEqualTo(404));
+        assertThat(other.ok("GET", top + "public/a?activity").get("Entries")).contains(List.of());
         assertThat(other.read("/api/drive/search?q=public")).doesNotContain(bucket);
         assertThat(List.of(other.write(top + "public/a", "evil"), other.status("DELETE", top + "public/a")))
                 .containsOnly(403);
