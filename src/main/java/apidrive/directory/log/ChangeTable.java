@@ -17,7 +17,7 @@ public final class ChangeTable {
     public static final Duration MIN_PRIVATE_RETENTION = Duration.ofDays(30);
     private static final Duration MIN_PUBLIC_RETENTION = Duration.ofDays(1);
     private static final Duration RETENTION = Duration.ofDays(365);  // the longest time of a history
-    private static final int MAX_LISTED = 10_000;  // files of a folder: about a megabyte, and a fifth of a second
+    private static final int MAX_LISTED = 10_000;  // files of a folder: 600 KB, and a third of a second
     private static final int MAX_LISTED_IN_ALL = 200_000;  // a batch of a rewind can move a thousand folders
 
     /** Lists the files only if a webhook needs them. A later reader could not: they may be gone by then. */
