@@ -45,10 +45,23 @@ COMMENT ON COLUMN directory.webhook.error IS 'Why that attempt failed';
 
 ALTER TABLE directory.origin ADD FOREIGN KEY (webhook) REFERENCES directory.webhook ON DELETE CASCADE;
 
+-- Every change calls this. As a subquery, or with the default cost, it makes PostgreSQL plan each INSERT anew.
+CREATE FUNCTION directory.is_watched(in_space integer, new_path text, old_path text) RETURNS boolean
+LANGUAGE plpgsql STABLE COST 1 AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM directory.webhook
+                    WHERE space = in_space AND (starts_with(new_path, path) OR starts_with(path, new_path)
+                                                OR starts_with(old_path, path) OR starts_with(path, old_path)));
+END
+$$;
+
+COMMENT ON FUNCTION directory.is_watched(integer, text, text) IS
+    'Returns whether one of two paths of a space is in the folder of a webhook, or above it';
+
 -- The list has at most max_files files in as many folders, and 200 bytes of paths for each of them.
 -- A restore that merges two folders moves only some children: those whose moved_at is the time of the transaction.
 CREATE FUNCTION directory.list_objects(in_space integer, top bigint, bucket bigint, action text, max_files integer)
-RETURNS text LANGUAGE plpgsql STABLE AS $$
+RETURNS text LANGUAGE plpgsql STABLE COST 1 AS $$
 DECLARE
     has_ids boolean := EXISTS (SELECT FROM directory.entry
                                 WHERE space = in_space AND entry = bucket AND versioning IS NOT NULL);

@@ -26,10 +26,7 @@ public final class ChangeTable {
                                           old_path, old_folders, detail, objects)
             SELECT ?, clock_timestamp(), ?, ?::cidr, space, action, entry, is_folder, path, folders::bigint[],
                    old_path, old_folders::bigint[], detail,
-                   CASE WHEN NOT EXISTS (
-                             SELECT FROM directory.webhook AS hook, unnest(ARRAY[event.path, old_path]) AS changed
-                              WHERE hook.space = event.space
-                                AND (starts_with(changed, hook.path) OR starts_with(hook.path, changed))) THEN NULL
+                   CASE WHEN NOT directory.is_watched(space, path, old_path) THEN NULL
                         WHEN removed IS NOT NULL
                         THEN concat('[', json_build_array('', removed, NULL, NULL, is_marker), ']')
                         WHEN action IN ('trash', 'delete') AND NOT is_folder THEN '[[""]]'
