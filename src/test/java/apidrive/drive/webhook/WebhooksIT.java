@@ -116,6 +116,8 @@ class WebhooksIT {
                     .hasMessageContaining("Status Code: 400");
             assertThatThrownBy(() -> notify(s3.limitedClient("Space", "keyed", "Path", bucket + "/"), bucket))
                     .hasMessageContaining("Status Code: 403");
+            client.putBucketAcl(put -> put.bucket(bucket).acl("public-read"));
+            TestClient.of(node).get("/s3/" + bucket + "?notification").is(403);
             assertThat(client.getBucketNotificationConfiguration(of -> of.bucket(bucket)).queueConfigurations())
                     .containsExactly(queue);
             notify(client, bucket);
