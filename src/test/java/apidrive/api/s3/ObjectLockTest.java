@@ -111,6 +111,21 @@ class ObjectLockTest {
     }
 
     @Test
+    void a_bucket_policy_lets_strangers_write_but_not_lock() {
+        s3.putBucketPolicy(r -> r.bucket(bucket).policy("""
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
+                 "Action": "s3:PutObject", "Resource": "arn:aws:s3:::%s/*"}]}""".formatted(bucket)));
+        TestClient stranger = TestClient.of(account.node());
+        String url = "/s3/" + bucket + "/" + KEY;
+
+        stranger.put(url, "text").is(200);
+        stranger.put(url, "text", "x-amz-object-lock-legal-hold", "ON").is(403);
+        stranger.put(url + "?legal-hold", "<LegalHold><Status>ON</Status></LegalHold>").is(403);
+
+        assertThat(lockOf(KEY)).isEqualTo("null null");
+    }
+
+    @Test
     void a_retention_ends_in_the_future_and_within_what_administrators_allow() {
         String id = put(s3, "GOVERNANCE");
         Instant inTwoYears = UNTIL.plus(Duration.ofDays(700));
