@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.URLDecoder;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -85,13 +86,18 @@ public final class Form {
 
     private static Form urlEncoded(String text) {
         Document fields = new Document();
+        pairs(text).forEach(pair -> fields.with(pair.getKey(), pair.getValue()));
+        return new Form(fields, Optional.empty());
+    }
+
+    /** Returns the decoded names and values of a query in their order, also repeated ones. Throws MALFORMED. */
+    public static List<Map.Entry<String, String>> pairs(String text) {
         String[] pairs = text.split("&", MAX_PAIRS + 1);
         if (pairs.length > MAX_PAIRS) {
             throw MALFORMED.because("a form or query has at most " + MAX_PAIRS + " fields");
         }
-        Stream.of(pairs).filter(pair -> !pair.isEmpty()).map(pair -> pair.split("=", 2))
-                .forEach(pair -> fields.with(decode(pair[0]), pair.length < 2 ? "" : decode(pair[1])));
-        return new Form(fields, Optional.empty());
+        return Stream.of(pairs).filter(pair -> !pair.isEmpty()).map(pair -> pair.split("=", 2))
+                .map(pair -> Map.entry(decode(pair[0]), pair.length < 2 ? "" : decode(pair[1]))).toList();
     }
 
     private static String decode(String text) {

@@ -236,7 +236,8 @@ class SignaturesTest {
 
     @Test
     void missing_features_answer_not_implemented_and_change_nothing() throws IOException {
-        for (Call call : List.of(new Call("GET", "/s3/box?website"), new Call("PUT", "/s3/box?replication"),
+        for (Call call : List.of(new Call("GET", "/s3/box?events=b&events=a&suffix="),
+                new Call("GET", "/s3/box?website"), new Call("PUT", "/s3/box?replication"),
                 new Call("DELETE", "/s3/box?intelligent-tiering"), new Call("PUT", "/s3/box/no?renameObject"),
                 new Call("PUT", "/s3/box/no").with("x-amz-website-redirect-location", "/"),
                 new Call("PUT", "/s3/box/no").with("x-amz-grant-read", "id=bob"))) {

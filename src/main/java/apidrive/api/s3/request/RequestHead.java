@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,10 +25,11 @@ import jakarta.servlet.http.HttpServletRequest;
  * The request line and headers of an S3 request, as the client sent them.
  *
  * @param headers    by their names in lower case; each character of a value is one byte
- * @param parameters the query, decoded
+ * @param parameters the query, decoded; of a repeated parameter, the last value
+ * @param query      the query as it was sent
  */
 public record RequestHead(String method, S3Address address, Map<String, String> headers,
-        Map<String, String> parameters) {
+        Map<String, String> parameters, String query) {
     static final String AMZ = "x-amz-";
     private static final Pattern NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");  // RFC 9110 §5.6.2
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\t]]");
@@ -39,10 +41,10 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
         for (String name : Collections.list(request.getHeaderNames())) {
             headers.put(name.toLowerCase(Locale.ROOT), String.join(",", Collections.list(request.getHeaders(name))));
         }
-        Form query = Form.query(request);
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");
         Map<String, String> parameters = new HashMap<>();
-        query.document().members().forEach((name, value) -> parameters.put(name, withoutNul(value.toString())));
-        return new RequestHead(request.getMethod(), address, headers, parameters);
+        Form.pairs(query).forEach(pair -> parameters.put(pair.getKey(), withoutNul(pair.getValue())));
+        return new RequestHead(request.getMethod(), address, headers, parameters, query);
     }
 
     /** Converts a parameter or a field of a form to the value of a header. */
@@ -98,7 +100,7 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
         Map<String, String> other = new HashMap<>(headers);
         other.put("content-type",
                 type[0] + "charset=" + (type[1].equals(lower) ? lower.toUpperCase(Locale.ROOT) : lower));
-        return Optional.of(new RequestHead(method, address, other, parameters));
+        return Optional.of(new RequestHead(method, address, other, parameters, query));
     }
 
     private static String withoutNul(String value) {

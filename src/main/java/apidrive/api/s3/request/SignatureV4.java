@@ -9,7 +9,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import apidrive.common.wire.Digest;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Identity;
+import apidrive.http.form.Form;
 import com.google.common.hash.Hashing;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
@@ -106,12 +106,10 @@ public final class SignatureV4 {
     }
 
     private static String canonicalQuery(RequestHead head) {
-        Map<String, String> sorted = new TreeMap<>();
-        head.parameters().forEach((name, value) ->
-                sorted.put(SdkHttpUtils.urlEncode(name), SdkHttpUtils.urlEncode(value)));
-        sorted.remove("X-Amz-Signature");
-        return sorted.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())
-                .collect(Collectors.joining("&"));
+        return Form.pairs(head.query()).stream().filter(pair -> !pair.getKey().equals("X-Amz-Signature"))
+                .map(pair -> Map.entry(SdkHttpUtils.urlEncode(pair.getKey()), SdkHttpUtils.urlEncode(pair.getValue())))
+                .sorted(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()))
+                .map(pair -> pair.getKey() + "=" + pair.getValue()).collect(Collectors.joining("&"));
     }
 
     private String sign(String text) {
