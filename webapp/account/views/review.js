@@ -26,6 +26,10 @@ function describeRule({ IsEnabled, Prefix, Days, Date: day, NoncurrentDays, Kept
   return IsEnabled && `${Prefix ? `“${Prefix}…”` : 'Everywhere'}: deletes ${deleted || 'markers or uploads'}`;
 }
 
+const describeRetention = ({ Name, Mode, Days }) => (Mode
+  ? `“${Name}” locks new files for ${plural(Days, 'day')} (${Mode.toLowerCase()} mode)`
+  : `“${Name}” does not lock new files`);
+
 /** For each kind: its icon, its name, what it does, and what removing it means. */
 const KINDS = {
   share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
@@ -50,6 +54,8 @@ const KINDS = {
   lifecycle: ({ Name, Space, Details: { Rules, RuleCount } }) => ['clock', `Lifecycle rules of ${Space}/${Name}`,
     [...Rules.map(describeRule), RuleCount > Rules.length && plural(RuleCount - Rules.length, 'further rule')]
       .filter(Boolean).join(' · '), 'The rules are deleted, and delete no more files.'],
+  'object-lock': ({ Space, Details: { Buckets = [] } }) => ['lock', `Object lock of the buckets in ${Space}`,
+    [...Buckets.map(describeRetention), 'An S3 program can change this'].join(' · '), null],
   application: ({ Name, Details }) => ['globe', `App “${Name}”`, Details.RedirectUris.join(' · '),
     `The app loses the access that people have given it. ${GONE}`],
   email: ({ Name, Details }) => ['pen', `E-mail address ${Details.Email}`, `Can reset the password of ${Name}`,

@@ -19,6 +19,8 @@ public enum OriginKind {
     WEBHOOK(true),
     /** The lifecycle rules of a bucket, which delete files. */
     LIFECYCLE(true),
+    /** The default retentions of a space's buckets. Suspending one would leave new backups without a lock. */
+    OBJECT_LOCK(false),
     ENCRYPTION_KEY(false),
     /** An account that an administrator created, enabled, or made a password link for. */
     ACCOUNT(false),
@@ -58,6 +60,6 @@ public enum OriginKind {
 
     /** Whether a change by another account leaves the earlier one some control, as over the server behind a store. */
     boolean hasSeveralOrigins() {
-        return this == STORE || this == ACCOUNT;
+        return this == STORE || this == ACCOUNT || this == OBJECT_LOCK;
     }
 }

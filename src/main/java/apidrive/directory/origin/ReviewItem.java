@@ -36,6 +36,11 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
                        'Bucket', store.settings ->> 'Bucket',
                        'RedirectUris', application.redirect_uris,
                        'RuleCount', rules.count, 'Rules', rules.first,
+                       'Buckets', (SELECT jsonb_agg(bucket) FROM (
+                            SELECT left(key, -1) AS "Name", default_lock_mode AS "Mode", default_lock_days AS "Days"
+                              FROM directory.entry
+                             WHERE space = origin.space AND has_object_lock AND origin.kind = 'object-lock'
+                             ORDER BY default_lock_days DESC NULLS LAST, key LIMIT 10) AS bucket),
                        'Server', (SELECT used_by FROM directory.join_token WHERE id = target))))::text AS details
               FROM directory.origin
               LEFT JOIN directory.space ON space.space = origin.space

@@ -112,6 +112,9 @@ public final class Reviews {
             if (numbers.isPresent() && rows.stream().anyMatch(row -> row.kind() == OriginKind.JOIN_TOKEN)) {
                 throw MALFORMED.because("a server has joined with this token; an operator must expel the server");
             }
+            if (numbers.isPresent() && rows.stream().anyMatch(row -> row.kind() == OriginKind.OBJECT_LOCK)) {
+                throw MALFORMED.because("set the default retention of each bucket with an S3 client, then keep it");
+            }
             List<Effects.Row> suspended = rows.stream().filter(row -> row.kind().isSuspendable()).toList();
             Effects.REMOVE.apply(connection, suspended);
             Sql.run(connection, DELETE, array(connection, suspended));

@@ -18,6 +18,8 @@ import apidrive.directory.FilePath;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.account.Audit;
 import apidrive.directory.log.EntryPath;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -57,6 +59,7 @@ public final class BucketLocks {
     public void set(String space, String name, Caller caller, Configuration configuration) {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
+            Origins.lockAccount(change.connection(), caller.actor());
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             LockRights.requireUnlimitedOwner(change.connection(), space, caller);
             if (bucket.versioning() != Bucket.Versioning.ENABLED) {
@@ -64,6 +67,8 @@ public final class BucketLocks {
             }
             if (!find(change.connection(), bucket).equals(Optional.of(configuration))) {
                 set(change, path, bucket, configuration.defaultRetention());
+                Origins.record(change.connection(), Origins.Target.ofSpace(OriginKind.OBJECT_LOCK, bucket.space()),
+                        caller.actor());
             }
         });
     }
