@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Optional;
 
+import apidrive.api.s3.convert.CorsRule;
 import apidrive.api.s3.format.S3Error;
 import apidrive.directory.s3.BucketSettings;
 import apidrive.http.Answer;

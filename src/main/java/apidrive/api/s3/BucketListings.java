@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
 
+import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;

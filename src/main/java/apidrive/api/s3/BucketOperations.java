@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;

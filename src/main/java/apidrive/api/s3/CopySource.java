@@ -7,6 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.api.s3.convert.ObjectHeaders;
+import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.request.Operation;
 import apidrive.common.wire.HeaderText;
 import apidrive.directory.s3.KeyVersion;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.api.s3.convert.CorsRule;
 import apidrive.common.name.BucketName;
 import apidrive.directory.account.Identity;
 import apidrive.directory.s3.BucketSettings;

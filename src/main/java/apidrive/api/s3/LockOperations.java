@@ -6,6 +6,7 @@ import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.util.Optional;
 
+import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.directory.ObjectLock;

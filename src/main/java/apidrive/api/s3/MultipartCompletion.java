@@ -10,6 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import apidrive.api.s3.convert.ListedPart;
+import apidrive.api.s3.convert.MultipartChecksum;
+import apidrive.api.s3.convert.ObjectHeaders;
+import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.common.problem.ProblemException;

@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
+import apidrive.api.s3.convert.LockHeaders;
+import apidrive.api.s3.convert.MultipartChecksum;
+import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;

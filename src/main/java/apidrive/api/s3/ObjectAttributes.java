@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+import apidrive.api.s3.convert.MultipartChecksum;
+import apidrive.api.s3.convert.ObjectHeaders;
+import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;

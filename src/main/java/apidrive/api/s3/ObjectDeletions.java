@@ -7,6 +7,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.api.s3.convert.ErrorAnswers;
+import apidrive.api.s3.convert.LockHeaders;
+import apidrive.api.s3.convert.ObjectHeaders;
+import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;

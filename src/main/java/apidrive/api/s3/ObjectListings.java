@@ -8,6 +8,8 @@ import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.api.s3.convert.ObjectHeaders;
+import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.common.sql.Page;

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.api.s3.convert.ObjectHeaders;
+import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;

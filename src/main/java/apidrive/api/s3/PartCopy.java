@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Operation;
 import apidrive.directory.FileVersion;

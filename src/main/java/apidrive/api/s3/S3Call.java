@@ -3,6 +3,7 @@ package apidrive.api.s3;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.right.Caller;

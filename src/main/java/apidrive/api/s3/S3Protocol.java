@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.api.s3.convert.ErrorAnswers;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.RequestHead;

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
@@ -13,7 +13,7 @@ import apidrive.http.FileUrl;
  * {@code encoding-type=url}. Amazon writes a reference such as {@code &#1;}, and most parsers then refuse the whole
  * listing. Here the character becomes U+FFFD, so only that key is unusable.
  */
-final class XmlKeys {
+public final class XmlKeys {
     /** Begins an encoded marker. No key begins like this, because no folder has the name of a dot. */
     private static final String ENCODED = "./encoded/";
 
@@ -21,14 +21,14 @@ final class XmlKeys {
     }
 
     /** Returns valid XML; except for rclone, which answers a reference by asking for the exact keys. */
-    static String write(XmlElement root, S3Request request) {
+    public static String write(XmlElement root, S3Request request) {
         boolean asksAgain =
                 request.method().equals("GET") && request.header("User-Agent").orElse("").startsWith("rclone/");
         return asksAgain ? root.toXmlWithReferences() : root.toXml();
     }
 
     /** Returns the {@code EncodingType} that the client has asked for. Throws MALFORMED. */
-    static Optional<String> encodingType(S3Request request) {
+    public static Optional<String> encodingType(S3Request request) {
         Optional<String> type = request.parameter("encoding-type").filter(name -> !name.isEmpty());
         if (!type.orElse("url").equals("url")) {
             throw MALFORMED.because("encoding-type must be url");
@@ -37,17 +37,17 @@ final class XmlKeys {
     }
 
     /** Returns a key, a prefix or a delimiter in the encoding that the client has asked for. */
-    static String encode(String key, S3Request request) {
+    public static String encode(String key, S3Request request) {
         return encodingType(request).isPresent() ? FileUrl.encoded(key) : key;
     }
 
     /** Returns the marker of the page after this key. With U+FFFD in it, that page would skip keys. */
-    static String marker(String key) {
+    public static String marker(String key) {
         return XmlElement.INVALID_CHARACTER.matcher(key).find() ? ENCODED + FileUrl.encoded(key) : key;
     }
 
     /** Returns the key that a {@link #marker} stands for. Throws MALFORMED. */
-    static String key(String marker) {
+    public static String key(String marker) {
         return marker.startsWith(ENCODED) ? FileUrl.decoded(marker.substring(ENCODED.length())) : marker;
     }
 }

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
@@ -29,12 +29,13 @@ import apidrive.http.HttpDate;
 import apidrive.http.MetadataHeaders;
 
 /** Converts between the headers of an S3 object and its version in the directory. */
-final class ObjectHeaders {
-    static final String VERSION_ID = "x-amz-version-id";
-    static final String DELETE_MARKER = "x-amz-delete-marker";
-    static final String CHECKSUM_TYPE = "x-amz-checksum-type";
+public final class ObjectHeaders {
+    public static final String VERSION_ID = "x-amz-version-id";
+    public static final String DELETE_MARKER = "x-amz-delete-marker";
+    public static final String CHECKSUM_TYPE = "x-amz-checksum-type";
     /** The standard headers that are stored with an object, besides its media type and encoding. */
-    static final List<String> STORED = List.of("Cache-Control", "Content-Disposition", "Content-Language", "Expires");
+    public static final List<String> STORED =
+            List.of("Cache-Control", "Content-Disposition", "Content-Language", "Expires");
 
     private static final String META = "x-amz-meta-";
     private static final String EMPTY_MD5 = "d41d8cd98f00b204e9800998ecf8427e";
@@ -46,7 +47,7 @@ final class ObjectHeaders {
     }
 
     /** Returns the media type with the standard headers that are stored. Throws MALFORMED. */
-    static Label label(S3Request request) {
+    public static Label label(S3Request request) {
         Map<String, String> headers = new HashMap<>();
         STORED.forEach(name -> request.header(name).ifPresent(value -> headers.put(name, value)));
         if (headers.values().stream().anyMatch(value -> value.length() > MAX_HEADER_LENGTH)) {
@@ -59,7 +60,7 @@ final class ObjectHeaders {
     }
 
     /** Returns the {@code x-amz-meta-} headers, with names in lower case. Throws MALFORMED and TOO_LARGE. */
-    static Map<String, String> metadata(S3Request request) {
+    public static Map<String, String> metadata(S3Request request) {
         Map<String, String> metadata = new HashMap<>();
         request.headers().forEach((name, value) -> {
             if (name.startsWith(META) && name.length() > META.length()) {
@@ -73,47 +74,47 @@ final class ObjectHeaders {
     }
 
     /** The ETag, in its quotes. A folder, which has no file, is an empty object. */
-    static String entityTag(Optional<FileVersion> file) {
+    public static String entityTag(Optional<FileVersion> file) {
         return '"' + file.map(FileVersion::entityTagOfS3).orElse(EMPTY_MD5) + '"';
     }
 
     /** The id of a version for a header; empty in a bucket that never had versioning. */
-    static Optional<String> versionId(KeyVersion version) {
+    public static Optional<String> versionId(KeyVersion version) {
         return Optional.of(version.id()).filter(id -> version.bucket().versioning() != Bucket.Versioning.NEVER);
     }
 
     /** The time of a version, with the precision of HTTP dates. */
-    static Instant lastModified(KeyVersion version) {
+    public static Instant lastModified(KeyVersion version) {
         return version.storedAt().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    static Label label(KeyVersion version) {
+    public static Label label(KeyVersion version) {
         return version.file().map(file -> file.object().label()).orElseGet(() -> Label.of(FOLDER_TYPE, null));
     }
 
     /** Adds the id of a version that was read, unless its bucket never had versioning. */
-    static Answer withVersion(Answer answer, KeyVersion version) {
+    public static Answer withVersion(Answer answer, KeyVersion version) {
         return versionId(version).map(id -> answer.with(VERSION_ID, id)).orElse(answer);
     }
 
     /** Adds the headers of a new version. It has an id only while versioning is enabled. */
-    static Answer withNewVersion(Answer answer, String versionId) {
+    public static Answer withNewVersion(Answer answer, String versionId) {
         return withEncryption(versionId.equals(KeyVersion.NULL_ID) ? answer : answer.with(VERSION_ID, versionId));
     }
 
     /** Confirms that the bytes of an object or part are encrypted. */
-    static Answer withEncryption(Answer answer) {
+    public static Answer withEncryption(Answer answer) {
         return answer.with(Features.ENCRYPTION, Features.AES256);
     }
 
     /** Adds checksums, which are given by the names of their algorithms. */
-    static Answer withChecksum(Answer answer, Map<String, String> checksum) {
+    public static Answer withChecksum(Answer answer, Map<String, String> checksum) {
         checksum.forEach((algorithm, value) -> answer.with(ChecksumAlgorithm.valueOf(algorithm).header(), value));
         return answer;
     }
 
     /** Returns status 200 with the headers of a download that do not depend on its range. */
-    static Answer ofDownload(KeyVersion version) {
+    public static Answer ofDownload(KeyVersion version) {
         Label label = label(version);
         Answer answer = Answer.of(SC_OK).with("Content-Type", label.mediaType()).with("Accept-Ranges", "bytes")
                 .with("ETag", entityTag(version.file())).with("Last-Modified", HttpDate.of(lastModified(version)));

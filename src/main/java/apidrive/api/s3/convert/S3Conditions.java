@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
@@ -15,17 +15,17 @@ import apidrive.directory.Precondition;
 import apidrive.directory.s3.KeyVersion;
 
 /** The conditions of a read or of a copy's source (RFC 9110 §13.2.2). */
-record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Optional<Instant> ifModifiedSince,
+public record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Optional<Instant> ifModifiedSince,
         Optional<Instant> ifUnmodifiedSince) {
     /** Reads the headers whose names begin with {@code prefix}. An invalid date is ignored (RFC 9110 §13.1.3). */
-    static S3Conditions of(S3Request request, String prefix) {
+    public static S3Conditions of(S3Request request, String prefix) {
         return new S3Conditions(request.header(prefix + "if-match"), request.header(prefix + "if-none-match"),
                 request.header(prefix + "if-modified-since").flatMap(RequestHead::date),
                 request.header(prefix + "if-unmodified-since").flatMap(RequestHead::date));
     }
 
     /** Returns the conditions of a request that writes an object, which the directory checks in its transaction. */
-    static Precondition ofWrite(S3Request request) {
+    public static Precondition ofWrite(S3Request request) {
         Optional<String> ifMatch = request.header("If-Match");
         Optional<String> ifNoneMatch = request.header("If-None-Match");
         return current -> {
@@ -43,7 +43,7 @@ record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Opti
      *
      * @param modified an HTTP date
      */
-    static Optional<Consumer<KeyVersion>> ofDelete(Optional<String> tags, Optional<String> size,
+    public static Optional<Consumer<KeyVersion>> ofDelete(Optional<String> tags, Optional<String> size,
             Optional<String> modified) {
         if (tags.isEmpty() && size.isEmpty() && modified.isEmpty()) {
             return Optional.empty();
@@ -58,14 +58,14 @@ record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Opti
     }
 
     /** Whether a request's Range applies: {@code If-Range} is missing, or names this version (RFC 9110 §13.1.5). */
-    static boolean rangeApplies(S3Request request, KeyVersion version) {
+    public static boolean rangeApplies(S3Request request, KeyVersion version) {
         return request.header("If-Range").map(sent -> RequestHead.date(sent)
                 .map(ObjectHeaders.lastModified(version)::equals)
                 .orElseGet(() -> !sent.equals("*") && matches(sent, version.file()))).orElse(true);
     }
 
     /** Whether the client already has this version. Throws PRECONDITION_FAILED if it expects another one. */
-    boolean isNotModified(KeyVersion version) {
+    public boolean isNotModified(KeyVersion version) {
         Instant modified = ObjectHeaders.lastModified(version);
         require(ifMatch.map(tags -> matches(tags, version.file()))
                 .orElse(ifUnmodifiedSince.filter(modified::isAfter).isEmpty()));
@@ -74,7 +74,7 @@ record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Opti
     }
 
     /** Throws PRECONDITION_FAILED unless a version meets all conditions. */
-    void require(KeyVersion version) {
+    public void require(KeyVersion version) {
         require(!isNotModified(version));
     }
 

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import apidrive.api.s3.request.S3Request;
  * @param headers the headers that a page may send
  * @param exposed the headers that a page may read
  */
-record CorsRule(Optional<String> id, List<String> origins, List<String> methods, List<String> headers,
+public record CorsRule(Optional<String> id, List<String> origins, List<String> methods, List<String> headers,
         List<String> exposed, Optional<Integer> maxAgeSeconds) {
     private static final String ROOT = "CORSConfiguration";
     private static final int MAX_BYTES = 64 << 10;  // as at Amazon
@@ -27,7 +27,7 @@ record CorsRule(Optional<String> id, List<String> origins, List<String> methods,
     private static final Pattern HEADER_NAME = Pattern.compile("[\\w*.-]+");
 
     /** Reads a {@code CORSConfiguration}. Throws MalformedXML and InvalidRequest. */
-    static List<CorsRule> parse(byte[] document) {
+    public static List<CorsRule> parse(byte[] document) {
         List<XmlElement> rules = XmlElement.parse(document, ROOT).requireOnly("CORSRule").children("CORSRule");
         if (rules.isEmpty() || rules.size() > MAX_RULES) {
             throw S3Error.MALFORMED_XML.because("A bucket has 1 to " + MAX_RULES + " CORS rules.");
@@ -36,7 +36,7 @@ record CorsRule(Optional<String> id, List<String> origins, List<String> methods,
     }
 
     /** Returns the document for {@link #parse}. Throws InvalidRequest if it is too large. */
-    static XmlElement document(List<CorsRule> rules) {
+    public static XmlElement document(List<CorsRule> rules) {
         XmlElement root = XmlElement.root(ROOT).addAll(rules.stream().map(CorsRule::toXml));
         if (root.toXml().length() > MAX_BYTES) {
             throw S3Error.INVALID_REQUEST.because("The CORS rules of a bucket have at most " + MAX_BYTES + " bytes.");
@@ -45,7 +45,7 @@ record CorsRule(Optional<String> id, List<String> origins, List<String> methods,
     }
 
     /** Whether a page of this origin may send a request with this method and these headers. */
-    boolean allows(String origin, String method, List<String> sentHeaders) {
+    public boolean allows(String origin, String method, List<String> sentHeaders) {
         return methods.contains(method) && matches(origins, origin)
                 && sentHeaders.stream().allMatch(header -> matches(headers, header));
     }

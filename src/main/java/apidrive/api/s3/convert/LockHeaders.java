@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
@@ -13,7 +13,7 @@ import apidrive.directory.ObjectLock;
 import apidrive.http.Answer;
 
 /** Converts between an {@link ObjectLock} and the headers and words of S3. An empty header counts as missing. */
-final class LockHeaders {
+public final class LockHeaders {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String RETAIN_UNTIL = "x-amz-object-lock-retain-until-date";
     private static final String LEGAL_HOLD = "x-amz-object-lock-legal-hold";
@@ -22,7 +22,7 @@ final class LockHeaders {
     }
 
     /** Returns the lock that a write asks for. Throws MALFORMED. */
-    static ObjectLock read(S3Request request) {
+    public static ObjectLock read(S3Request request) {
         Optional<ObjectLock.Mode> mode = value(request, MODE).map(text -> parseMode(text)
                 .orElseThrow(() -> MALFORMED.because(MODE + " must be GOVERNANCE or COMPLIANCE")));
         Optional<Instant> until = value(request, RETAIN_UNTIL).map(text -> parseTime(text)
@@ -36,27 +36,27 @@ final class LockHeaders {
     }
 
     /** Adds the lock of a version that was read. */
-    static void add(Answer answer, ObjectLock lock) {
+    public static void add(Answer answer, ObjectLock lock) {
         lock.retention().ifPresent(retention ->
                 answer.with(MODE, retention.mode()).with(RETAIN_UNTIL, retention.until().toString()));
         lock.legalHold().ifPresent(isOn -> answer.with(LEGAL_HOLD, status(isOn)));
     }
 
     /** Whether a new bucket is to have object lock. Throws MALFORMED. */
-    static boolean enablesObjectLock(S3Request request) {
+    public static boolean enablesObjectLock(S3Request request) {
         return isTrue(request, "x-amz-bucket-object-lock-enabled");
     }
 
     /** Whether the request may override a retention in governance mode. Throws MALFORMED. */
-    static boolean bypassesGovernance(S3Request request) {
+    public static boolean bypassesGovernance(S3Request request) {
         return isTrue(request, "x-amz-bypass-governance-retention");
     }
 
-    static Optional<ObjectLock.Mode> parseMode(String text) {
+    public static Optional<ObjectLock.Mode> parseMode(String text) {
         return Stream.of(ObjectLock.Mode.values()).filter(mode -> mode.name().equals(text)).findFirst();
     }
 
-    static Optional<Instant> parseTime(String text) {
+    public static Optional<Instant> parseTime(String text) {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeException e) {
@@ -65,11 +65,11 @@ final class LockHeaders {
     }
 
     /** Reads the {@link #status} of a legal hold. */
-    static Optional<Boolean> parseStatus(String text) {
+    public static Optional<Boolean> parseStatus(String text) {
         return Stream.of(true, false).filter(isOn -> status(isOn).equals(text)).findFirst();
     }
 
-    static String status(boolean hasLegalHold) {
+    public static String status(boolean hasLegalHold) {
         return hasLegalHold ? "ON" : "OFF";
     }
 

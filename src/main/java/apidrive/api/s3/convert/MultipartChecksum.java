@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -14,7 +14,7 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.directory.s3.Multipart;
 
 /** Computes the checksum of a multipart object from the stored parts, and compares it with the client's. */
-final class MultipartChecksum {
+public final class MultipartChecksum {
     private final ChecksumAlgorithm algorithm;
     private final boolean isFull;
     private final Optional<String> expected;
@@ -28,7 +28,7 @@ final class MultipartChecksum {
     }
 
     /** Returns the checksum that the client chose at the start, or else the one that it sends for the completion. */
-    static Optional<MultipartChecksum> of(Multipart.Settings settings, S3Request request) {
+    public static Optional<MultipartChecksum> of(Multipart.Settings settings, S3Request request) {
         Optional<ChecksumAlgorithm> chosen = settings.checksumAlgorithm().map(ChecksumAlgorithm::valueOf);
         List<ChecksumAlgorithm> all = Stream.of(ChecksumAlgorithm.values())
                 .filter(one -> chosen.equals(Optional.of(one)) || request.header(one.header()).isPresent()).toList();
@@ -43,30 +43,30 @@ final class MultipartChecksum {
     }
 
     /** Adds checksums, which are given by the names of their algorithms. */
-    static XmlElement add(XmlElement element, Map<String, String> checksum) {
+    public static XmlElement add(XmlElement element, Map<String, String> checksum) {
         checksum.forEach((name, value) -> element.add(ChecksumAlgorithm.valueOf(name).element(), value));
         return element;
     }
 
     /** Adds the checksum of a whole object, and its type. */
-    static XmlElement addWithType(XmlElement element, Map<String, String> checksum) {
+    public static XmlElement addWithType(XmlElement element, Map<String, String> checksum) {
         return add(element, checksum)
                 .add("ChecksumType", checksum.values().stream().findAny().map(ChecksumAlgorithm::type));
     }
 
-    static String text(MessageDigest checksum) {
+    public static String text(MessageDigest checksum) {
         return Base64.getEncoder().encodeToString(checksum.digest());
     }
 
     /** Adds the next bytes of the object. */
-    void update(byte[] block) {
+    public void update(byte[] block) {
         if (isFull) {
             checksum.update(block);
         }
     }
 
     /** Returns the checksum by the name of its algorithm. Throws BadDigest if the client expects another. */
-    Map<String, String> finish(List<Multipart.Part> parts) {
+    public Map<String, String> finish(List<Multipart.Part> parts) {
         if (!isFull) {
             parts.forEach(part ->
                     checksum.update(algorithm.decode(part.checksum().getOrDefault(algorithm.name(), ""))));

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import java.util.HashMap;
 import java.util.List;
@@ -12,11 +12,11 @@ import apidrive.api.s3.format.XmlElement;
 import apidrive.directory.s3.Multipart;
 
 /** A part as the client lists it to complete an upload, with its checksums by the names of their algorithms. */
-record ListedPart(int number, String md5, Map<String, String> checksum) {
+public record ListedPart(int number, String md5, Map<String, String> checksum) {
     private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
     /** Reads a {@code CompleteMultipartUpload} document. If a number is repeated, the last one counts. */
-    static List<ListedPart> parse(byte[] document) {
+    public static List<ListedPart> parse(byte[] document) {
         TreeMap<Integer, ListedPart> parts = new TreeMap<>();
         for (XmlElement element : XmlElement.parse(document, "CompleteMultipartUpload").children("Part")) {
             ListedPart part = of(element);
@@ -32,12 +32,12 @@ record ListedPart(int number, String md5, Map<String, String> checksum) {
     }
 
     /** Whether an object with this ETag consists of these parts. */
-    static boolean haveEntityTag(List<ListedPart> parts, String entityTag) {
+    public static boolean haveEntityTag(List<ListedPart> parts, String entityTag) {
         List<String> md5s = parts.stream().map(ListedPart::md5).toList();
         return md5s.stream().allMatch(MD5.asMatchPredicate()) && Multipart.entityTag(md5s).equals(entityTag);
     }
 
-    boolean matches(Multipart.Part stored) {
+    public boolean matches(Multipart.Part stored) {
         return md5.equals(stored.md5()) && stored.checksum().entrySet().stream()
                 .allMatch(sum -> checksum.getOrDefault(sum.getKey(), sum.getValue()).equals(sum.getValue()));
     }

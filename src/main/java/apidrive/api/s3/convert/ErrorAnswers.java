@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.convert;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,13 +19,13 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /** Turns every failure into S3's error document. */
-final class ErrorAnswers {
-    static final String REQUEST_ID = "x-amz-request-id";
+public final class ErrorAnswers {
+    public static final String REQUEST_ID = "x-amz-request-id";
 
     private ErrorAnswers() {
     }
 
-    static Answer of(Exception thrown, HttpServletRequest request) {
+    public static Answer of(Exception thrown, HttpServletRequest request) {
         for (Throwable cause : Throwables.getCausalChain(thrown)) {
             if (cause instanceof S3Failure failure) {
                 Answer answer = answer(failure.status(), failure.code(), failure.getMessage(), failure.elements());
@@ -50,7 +50,7 @@ final class ErrorAnswers {
         return answer;
     }
 
-    static String newRequestId() {
+    public static String newRequestId() {
         return HexFormat.of().withUpperCase().toHexDigits(ThreadLocalRandom.current().nextLong());
     }
 
@@ -63,7 +63,7 @@ final class ErrorAnswers {
     }
 
     /** Returns S3's code for a problem. */
-    static String code(Problem problem) {
+    public static String code(Problem problem) {
         return switch (problem) {
             case BUCKET_NOT_FOUND -> "NoSuchBucket";
             case UPLOAD_NOT_FOUND -> "NoSuchUpload";
