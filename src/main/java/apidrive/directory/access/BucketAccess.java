@@ -100,11 +100,6 @@ public record BucketAccess(Directory directory, Database database) {
         });
     }
 
-    /** Claims the name of a bucket in the whole drive, and allows others nothing. */
-    public void claimName(String space, String name, Caller caller) {
-        change(space, name, caller, (share, before) -> BucketNames.claim(share.change(), share.bucket(), name));
-    }
-
     private void change(String space, String name, Caller caller, Step step) {
         caller.limit().requireNone();
         FilePath path = Bucket.path(space, name);

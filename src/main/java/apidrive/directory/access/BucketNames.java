@@ -56,7 +56,7 @@ public record BucketNames(Database database) {
      * Claims the name of a bucket unless it has done so, and locks the claim until the change ends. Checks no rights.
      * Throws NAME_TAKEN and QUOTA_EXCEEDED.
      */
-    public static void claim(Change change, Bucket bucket, String name) throws SQLException {
+    static void claim(Change change, Bucket bucket, String name) throws SQLException {
         Connection connection = change.connection();
         if (Sql.run(connection, INSERT, name, bucket.space(), bucket.entry()) > 0) {
             change.rows().add(1, name);

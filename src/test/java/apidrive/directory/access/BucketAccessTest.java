@@ -106,7 +106,8 @@ class BucketAccessTest {
         other.get(top + "secret").is(404);
         assertThat(access.get("opener", bucket, caller("opener")).policy()).isEmpty();
         other.put(FILES + "visitor/" + bucket + "/a", "mine").is(201);
-        assertThatThrownBy(() -> access.claimName("visitor", bucket, caller("visitor"))).matches(NAME_TAKEN::matches);
+        assertThatThrownBy(() -> access.setAcl("visitor", bucket, caller("visitor"), CannedAcl.PUBLIC_READ))
+                .matches(NAME_TAKEN::matches);
         assertThat(new BucketNames(database).findForeign(bucket, "visitor")).isEmpty();
         assertThat(new BucketNames(database).find(bucket).orElseThrow().spaceName()).isEqualTo("opener");
     }
