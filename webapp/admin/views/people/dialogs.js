@@ -117,8 +117,10 @@ async function saveMembers(group, accounts, values) {
 
 function resetPassword(account, { reload }) {
   const dialog = openDialog(account.HasPassword ? 'Reset password' : 'Invite again');
+  const keepsKey = account.Name === 's3' && !account.HasPassword; // the account of the key from the settings
   dialog.show(form([
-    el('p', {}, `${account.Name} chooses a password with a link. Using it ends all other access to the account.`),
+    el('p', {}, `${account.Name} chooses a password with a link. `,
+      keepsKey ? 'The key from the settings goes on working.' : 'Using it ends all other access to the account.'),
     account.IsAdministrator && account.HasPassword && el('p', {}, `Other administrators that ${account.Name} `
       + 'appointed lose their rights until you keep them in the review on your account page.'),
     option('Lock the account now', { type: 'checkbox', name: 'lockOut' },

@@ -211,8 +211,9 @@ public final class Passwords {
 
     /**
      * Sets the password through a link, and opens a session. All other sessions and credentials of the account end,
-     * and what it has set up is suspended, because an intruder may have created them. Throws UNAUTHENTICATED if the
-     * link has ended.
+     * and what it has set up is suspended, because an intruder may have created them. The first password of
+     * {@link Accounts#OF_SETTINGS} is no such reset: programs use that account before any person does. Throws
+     * UNAUTHENTICATED if the link has ended.
      */
     public Sessions.Opened useLink(String token, String password, Sessions.Device device) {
         Credential link = findLink(token);
@@ -226,8 +227,12 @@ public final class Passwords {
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
-            new Revocation(connection, account.id(), Optional.empty())
-                    .endEverything(link.name().equals(Credential.MAILED_LINK));
+            Revocation revocation = new Revocation(connection, account.id(), Optional.empty());
+            if (account.name().equals(Accounts.OF_SETTINGS) && !account.hasPassword()) {
+                revocation.endSignIns();
+            } else {
+                revocation.endEverything(link.name().equals(Credential.MAILED_LINK));
+            }
             suspendAppointees(connection, account, issuer);
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
             return open(connection, account, hash, device);

@@ -42,6 +42,21 @@ class ConfiguredKeyTest {
     }
 
     @Test
+    void survives_the_first_password_of_its_account_but_no_reset() {
+        try (TestNode node = TestNode.start(settings("first-secret")); S3Client s3 = client(node, "first-secret")) {
+            s3.putObject(r -> r.bucket("logs").key("a").acl("public-read"), RequestBody.fromString("one"));
+
+            setPassword(node);
+            assertThat(s3.listBuckets().buckets()).hasSize(2);
+            assertThat(TestClient.of(node).status("GET", "/s3/logs/a")).isEqualTo(200);
+
+            setPassword(node);
+            assertThatThrownBy(s3::listBuckets).hasMessageContaining("Status Code: 403");
+            assertThat(TestClient.of(node).status("GET", "/s3/logs/a")).isEqualTo(403);
+        }
+    }
+
+    @Test
     void respects_explicit_settings_and_shares_its_account_with_no_other() {
         Map<String, String> settings = new HashMap<>(settings("first-secret"));
         settings.put("public-access", "write");
@@ -52,6 +67,12 @@ class ConfiguredKeyTest {
             assertThat(s3.listBuckets().owner().id()).isEqualTo("s3");
             assertThat(TestClient.of(node).status("PUT", "/api/drive/files/public/a")).isEqualTo(201);
         }
+    }
+
+    private static void setPassword(TestNode node) {
+        String link = administrator(node).ok("POST", "/api/admin/accounts/s3/password-link").text("Url").orElseThrow();
+        TestClient.of(node).ok("POST", "/api/drive/password-link", "Token", link.split("#")[1], "Password",
+                "correct horse battery");
     }
 
     private static Map<String, String> settings(String secret) {
