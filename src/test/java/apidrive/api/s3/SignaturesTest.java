@@ -235,8 +235,16 @@ class SignaturesTest {
     }
 
     @Test
+    void a_signature_covers_the_order_of_repeated_parameters() throws IOException {
+        String signed = new Call("GET", "/s3/box?prefix=a&prefix=b").sign();
+
+        assertThat(send(signed)).startsWith("HTTP/1.1 200");
+        assertThat(send(signed.replace("prefix=a&prefix=b", "prefix=b&prefix=a"))).contains("SignatureDoesNotMatch");
+    }
+
+    @Test
     void missing_features_answer_not_implemented_and_change_nothing() throws IOException {
-        for (Call call : List.of(new Call("GET", "/s3/box?events=b&events=a&suffix="),
+        for (Call call : List.of(new Call("GET", "/s3/box?events=a&events=b&suffix="),
                 new Call("GET", "/s3/box?website"), new Call("PUT", "/s3/box?replication"),
                 new Call("DELETE", "/s3/box?intelligent-tiering"), new Call("PUT", "/s3/box/no?renameObject"),
                 new Call("PUT", "/s3/box/no").with("x-amz-website-redirect-location", "/"),

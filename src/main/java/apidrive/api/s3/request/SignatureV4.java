@@ -105,10 +105,14 @@ public final class SignatureV4 {
         }
     }
 
+    /**
+     * The values of a repeated parameter keep their order, as in MinIO, because the last one counts. Amazon's SDKs
+     * sort them, but no operation of Amazon repeats a parameter.
+     */
     private static String canonicalQuery(RequestHead head) {
         return Form.pairs(head.query()).stream().filter(pair -> !pair.getKey().equals("X-Amz-Signature"))
                 .map(pair -> Map.entry(SdkHttpUtils.urlEncode(pair.getKey()), SdkHttpUtils.urlEncode(pair.getValue())))
-                .sorted(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()))
+                .sorted(Map.Entry.comparingByKey())
                 .map(pair -> pair.getKey() + "=" + pair.getValue()).collect(Collectors.joining("&"));
     }
 
