@@ -9,6 +9,7 @@ import { empty, head, paged, row } from '../../shared/parts.js';
 import { isBucket, nameOf, subjectOf, termsOf } from '../../shared/shares.js';
 
 const REVIEW = drive('account/review');
+const RETENTION_GUIDE = new URL('../../docs/s3-object-lock.html#default-retention', import.meta.url).href;
 const GONE = 'You cannot undo this.';
 const PLACES = { servers: 'on the servers', members: 'on computers', clouds: 'in cloud storage',
   external: 'on computers and in cloud storage' };
@@ -19,11 +20,11 @@ const CREDENTIALS = { token: 'token', 'app-password': 'app password', 'access-ke
 
 const copies = (number) => (number === 1 ? '1 copy' : `${number} copies`);
 
-/** Leaves out tags and sizes, so the rule may delete less than this says. */
-function describeRule({ IsEnabled, Prefix, Days, Date: day, NoncurrentDays, KeptVersions }) {
+function describeRule({ IsEnabled, Prefix, HasTagsOrSizes, Days, Date: day, NoncurrentDays, KeptVersions }) {
   const deleted = [Days && `files after ${plural(Days, 'day')}`, day && `files on and after ${day}`,
-    (NoncurrentDays || KeptVersions) && 'earlier versions'].filter(Boolean).join(' and ');
-  return IsEnabled && `${Prefix ? `“${Prefix}…”` : 'Everywhere'}: deletes ${deleted || 'markers or uploads'}`;
+    (NoncurrentDays || KeptVersions) && 'earlier versions'].filter(Boolean).join(', and ');
+  const where = `${Prefix ? `“${Prefix}…”` : 'Everywhere'}${HasTagsOrSizes ? ', by tag or size' : ''}`;
+  return IsEnabled && `${where}: deletes ${deleted || 'markers or uploads'}`;
 }
 
 const describeRetention = ({ Name, Mode, Days }) => (Mode
@@ -34,7 +35,7 @@ const describeRetention = ({ Name, Mode, Days }) => (Mode
 const KINDS = {
   share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
     Details.Path === '' ? `All files of ${Details.Space}, shared` : `“${nameOf(Details)}”, shared`,
-    [isBucket(Details) ? 'A bucket that an S3 policy or ACL opens to others'
+    [isBucket(Details) ? `Others ${termsOf({ ...Details, With: 'others', IsSuspended: false })}`
       : `${subjectOf(Details)} ${termsOf({ ...Details, IsSuspended: false })}`,
       Details.Path && `${Details.Space}/${Details.Path}`].filter(Boolean).join(' · '),
     `The share ends. No file is deleted. ${GONE}`],
@@ -49,13 +50,15 @@ const KINDS = {
     [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies),
       Details.KeepsS3History === false && 'no versions of what S3 programs replace'].filter(Boolean).join(' · '),
     'The earlier numbers of versions and copies stay.'],
-  webhook: ({ Space, Details }) => ['globe', `Webhook for ${Space}/${Details.Path}`,
+  webhook: ({ Space, Details }) => ['globe',
+    `Webhook for ${Details.Path ? `${Space}/${Details.Path}` : `all files of ${Space}`}`,
     `Sends the names of files to ${Details.Url}`, `The receiver gets no more events. ${GONE}`],
   lifecycle: ({ Name, Space, Details: { Rules, RuleCount } }) => ['clock', `Lifecycle rules of ${Space}/${Name}`,
     [...Rules.map(describeRule), RuleCount > Rules.length && plural(RuleCount - Rules.length, 'further rule')]
       .filter(Boolean).join(' · '), 'The rules are deleted, and delete no more files.'],
   'object-lock': ({ Space, Details: { Buckets = [] } }) => ['lock', `Object lock of the buckets in ${Space}`,
-    [...Buckets.map(describeRetention), 'An S3 program can change this'].join(' · '), null],
+    el('span', {}, Buckets.map((bucket) => `${describeRetention(bucket)} · `),
+      el('a', { href: RETENTION_GUIDE, target: '_blank' }, 'How to change this')), null],
   application: ({ Name, Details }) => ['globe', `App “${Name}”`, Details.RedirectUris.join(' · '),
     `The app loses the access that people have given it. ${GONE}`],
   email: ({ Name, Details }) => ['pen', `E-mail address ${Details.Email}`, `Can reset the password of ${Name}`,

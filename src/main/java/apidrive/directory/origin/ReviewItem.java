@@ -54,7 +54,9 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
                             WHERE space = lifecycle.space AND entry = lifecycle.bucket) AS folder, count(*),
                           jsonb_agg(jsonb_build_object('Prefix', left(prefix, 100), 'Days', days,
                               'Date', (date AT TIME ZONE 'UTC')::date, 'NoncurrentDays', noncurrent_days,
-                              'KeptVersions', kept_versions, 'IsEnabled', is_enabled) ORDER BY rule.number)
+                              'KeptVersions', kept_versions, 'IsEnabled', is_enabled,
+                              'HasTagsOrSizes', tags <> '{}' OR COALESCE(larger_than, smaller_than) IS NOT NULL)
+                              ORDER BY rule.number)
                               FILTER (WHERE rule.number < 10) AS first
                      FROM directory.lifecycle JOIN directory.lifecycle_rule AS rule USING (space, bucket)
                     WHERE lifecycle.id = origin.lifecycle GROUP BY lifecycle.space, lifecycle.bucket) AS rules ON true

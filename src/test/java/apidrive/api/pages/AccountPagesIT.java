@@ -185,7 +185,8 @@ class AccountPagesIT {
             s3.client().createBucket(create -> create.bucket("logs"));
             s3.client().putObject(put -> put.bucket("logs").key("old.txt"), RequestBody.fromString("old"));
             LifecycleRule rule = LifecycleRule.builder().id("tidy").status("Enabled")
-                    .filter(filter -> filter.prefix("old")).expiration(when -> when.date(Instant.EPOCH)).build();
+                    .filter(filter -> filter.and(both -> both.prefix("old").objectSizeLessThan(9L)))
+                    .expiration(when -> when.date(Instant.EPOCH)).build();
             s3.client().putBucketLifecycleConfiguration(put -> put.bucket("logs")
                     .lifecycleConfiguration(configuration -> configuration.rules(rule)));
             Awaitility.await().until(() -> s3.client().listObjectsV2(list -> list.bucket("logs")).keyCount() == 0);
@@ -193,7 +194,7 @@ class AccountPagesIT {
         }
         open("/account/#review");
         browser.type("name", "lena", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
-        browser.awaitText("“old…”: deletes files on and after 1970-01-01");
+        browser.awaitText("“old…”, by tag or size: deletes files on and after 1970-01-01");
         browser.assertFitsAndIsAccessible("account-review-lifecycle");
         browser.click("Remove: Lifecycle rules of lena/logs");
         browser.click("Remove");
