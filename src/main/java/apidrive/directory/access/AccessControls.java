@@ -58,6 +58,11 @@ public record AccessControls(Optional<Block> block, Optional<String> ownership, 
                 block.map(Block::restrictsPolicy).orElse(null), ownership.orElse(null));
     }
 
+    /** Whether a policy or an ACL that {@code before} turns off would work with these controls. */
+    boolean unblocks(AccessControls before) {
+        return before.ignoresAcls() && !ignoresAcls() || before.restrictsPolicy() && !restrictsPolicy();
+    }
+
     boolean disablesAcls() {
         return ownership.equals(Optional.of(ENFORCED));
     }
@@ -81,6 +86,14 @@ public record AccessControls(Optional<Block> block, Optional<String> ownership, 
         if (grants.stream().anyMatch(Grant::isPublic)) {
             requirePublicAllowed(block.filter(Block::blocksPolicy).isPresent());
         }
+    }
+
+    private boolean ignoresAcls() {
+        return disablesAcls() || block.filter(Block::ignoresAcls).isPresent();
+    }
+
+    private boolean restrictsPolicy() {
+        return block.filter(Block::restrictsPolicy).isPresent();
     }
 
     private void requirePublicAllowed(boolean isBlocked) {

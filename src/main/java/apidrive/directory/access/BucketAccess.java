@@ -84,7 +84,7 @@ public record BucketAccess(Directory directory, Database database) {
 
     /** Replaces or deletes the public access block. */
     public void setBlock(String space, String name, Caller caller, Optional<AccessControls.Block> block) {
-        change(space, name, caller, (share, before) -> save(share,
+        change(space, name, caller, (share, before) -> save(share, before,
                 new AccessControls(block, before.controls().ownership(), before.controls().allowsPublicBuckets())));
     }
 
@@ -96,7 +96,7 @@ public record BucketAccess(Directory directory, Database database) {
             if (controls.disablesAcls() && before.acl().isPublic()) {
                 throw ACL_IN_USE.because("the ACL of the bucket must be private before ACLs are disabled");
             }
-            save(share, controls);
+            save(share, before, controls);
         });
     }
 
@@ -111,7 +111,11 @@ public record BucketAccess(Directory directory, Database database) {
         });
     }
 
-    private static void save(BucketShare share, AccessControls controls) throws SQLException {
+    /** Turning a policy or an ACL on again opens the bucket, so a reset of the caller's account must suspend it. */
+    private static void save(BucketShare share, Settings before, AccessControls controls) throws SQLException {
+        if (controls.unblocks(before.controls()) && share.exists()) {
+            share.open();
+        }
         controls.save(share.change().connection(), share.bucket());
         share.change().rows().add(1);
     }

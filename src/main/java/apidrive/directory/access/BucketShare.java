@@ -94,6 +94,11 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
                 caller.isGuest(), caller.credential().orElse(null)).isPresent();
     }
 
+    /** Whether the bucket has a policy or an ACL, which may be blocked or suspended. */
+    boolean exists() throws SQLException {
+        return lock().isPresent();
+    }
+
     /** Makes the rights of the share sum up the grants. Without any grant, deletes the share. */
     void update() throws SQLException {
         Connection connection = change.connection();

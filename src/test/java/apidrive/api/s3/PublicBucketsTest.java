@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import static apidrive.directory.access.AccessControls.ENFORCED;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.OwnershipControlsRule;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Policies and ACLs, as anonymous clients and other accounts meet them in S3. */
@@ -270,14 +272,47 @@ class PublicBucketsTest {
             colleague.putBucketAcl(put -> put.bucket(bucket).acl("public-read"));
             anonymous.get("/s3/of-publishers/secret").is(200);
 
-            String link = tokenOf(admin.ok("POST", "/api/admin/accounts/robbed-publisher/password-link"));
-            TestClient person = anonymous.session(anonymous.json("POST", "/api/drive/password-link", "Token", link,
-                    "Password", TestAccounts.PASSWORD));
+            TestClient person = reset("robbed-publisher");
 
             anonymous.get("/s3/of-publishers/secret").is(403);
             assertRefused("AccessDenied", () -> colleague.putBucketAcl(put -> put.bucket(bucket).acl("public-read")));
             person.ok("POST", "/api/drive/account/review/keep", "IsAll", true);
             anonymous.get("/s3/of-publishers/secret").is(200);
+            Stream.of(stolen, colleague).forEach(S3Client::close);
+        }
+    }
+
+    @Test
+    void a_reset_suspends_the_buckets_whose_policy_or_acl_a_stolen_key_has_unblocked() {
+        try (TestS3 robbed = TestS3.on(node, "robbed-blocker")) {
+            createGroup("blockers", "publisher", "robbed-blocker");
+            S3Client stolen = robbed.limitedClient("Space", "blockers");
+            S3Client colleague = s3.limitedClient("Space", "blockers");
+            List<String> buckets = List.of("was-restricted", "was-ignored", "was-enforced", "is-tightened");
+            for (String name : buckets) {
+                bucket = name;
+                colleague.createBucket(create -> create.bucket(name));
+                colleague.putObject(put -> put.bucket(name).key("a").acl("public-read"), RequestBody.empty());
+            }
+            colleague.putBucketPolicy(put -> put.bucket("was-restricted").policy("""
+                    {"Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject",
+                                    "Resource": "arn:aws:s3:::was-restricted/*"}]}"""));
+            colleague.putPublicAccessBlock(put -> put.bucket("was-restricted")
+                    .publicAccessBlockConfiguration(block -> block.restrictPublicBuckets(true)));
+            colleague.putPublicAccessBlock(put -> put.bucket("was-ignored")
+                    .publicAccessBlockConfiguration(block -> block.ignorePublicAcls(true)));
+            colleague.putBucketOwnershipControls(put -> put.bucket("was-enforced").ownershipControls(controls ->
+                    controls.rules(OwnershipControlsRule.builder().objectOwnership(ENFORCED).build())));
+
+            stolen.deletePublicAccessBlock(delete -> delete.bucket("was-restricted"));
+            stolen.deletePublicAccessBlock(delete -> delete.bucket("was-ignored"));
+            stolen.deleteBucketOwnershipControls(delete -> delete.bucket("was-enforced"));
+            stolen.putPublicAccessBlock(put -> put.bucket("is-tightened")
+                    .publicAccessBlockConfiguration(block -> block.blockPublicPolicy(true)));
+            reset("robbed-blocker");
+
+            assertThat(buckets.stream().map(name -> anonymous.get("/s3/" + name + "/a").status()))
+                    .containsExactly(403, 403, 403, 200);
             Stream.of(stolen, colleague).forEach(S3Client::close);
         }
     }
@@ -302,6 +337,13 @@ class PublicBucketsTest {
                 .acl("public-read"), RequestBody.fromString("a")).sdkHttpResponse().statusCode())).containsOnly(200);
 
         assertThat(TestClient.concurrently(8, number -> anonymous.get("k" + number).status())).containsOnly(200);
+    }
+
+    /** Resets the password of an account, and returns its new session. */
+    private TestClient reset(String account) {
+        String link = tokenOf(admin.ok("POST", "/api/admin/accounts/" + account + "/password-link"));
+        return anonymous.session(anonymous.json("POST", "/api/drive/password-link", "Token", link,
+                "Password", TestAccounts.PASSWORD));
     }
 
     private static void createGroup(String name, String... members) {
