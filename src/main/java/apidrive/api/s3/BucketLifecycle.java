@@ -2,6 +2,7 @@ package apidrive.api.s3;
 
 import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.Optional;
@@ -21,24 +22,33 @@ record BucketLifecycle(S3Storage storage, S3Call call) {
     /** Concerns only transitions. But after setting rules, Terraform waits until a read returns this default. */
     private static final String MINIMUM_SIZE = "x-amz-transition-default-minimum-object-size";
     private static final String DEFAULT_MINIMUM_SIZE = "all_storage_classes_128K";
+    /** A thousand usual rules. An answer has them all, and each read of an object may load them. */
+    private static final int MAX_BYTES = 256 << 10;
 
     Answer get() {
         List<LifecycleRule> rules = storage.lifecycles().get(call.space(), call.bucket(), call.caller());
         if (rules.isEmpty()) {
             throw S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION.because("The bucket has no lifecycle rules.");
         }
-        return call.answer(XmlElement.root(ROOT).addAll(rules.stream().map(BucketLifecycle::describe)))
-                .with(MINIMUM_SIZE, DEFAULT_MINIMUM_SIZE);
+        return call.answer(document(rules)).with(MINIMUM_SIZE, DEFAULT_MINIMUM_SIZE);
     }
 
     Answer put() {
-        storage.lifecycles().set(call.space(), call.bucket(), call.caller(), LifecycleReader.read(call.xml(ROOT)));
+        List<LifecycleRule> rules = LifecycleReader.read(call.xml(ROOT));
+        if (document(rules).toXml().getBytes(UTF_8).length > MAX_BYTES) {
+            throw S3Error.INVALID_REQUEST.because("The rules of a bucket have at most " + MAX_BYTES + " bytes.");
+        }
+        storage.lifecycles().set(call.space(), call.bucket(), call.caller(), rules);
         return Answer.of(SC_OK).with(MINIMUM_SIZE, DEFAULT_MINIMUM_SIZE);
     }
 
     Answer delete() {
         storage.lifecycles().set(call.space(), call.bucket(), call.caller(), List.of());
         return Answer.of(SC_NO_CONTENT);
+    }
+
+    private static XmlElement document(List<LifecycleRule> rules) {
+        return XmlElement.root(ROOT).addAll(rules.stream().map(BucketLifecycle::describe));
     }
 
     private static XmlElement describe(LifecycleRule rule) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import apidrive.api.s3.format.S3Failure;
 import apidrive.api.s3.format.XmlElement;
@@ -92,6 +93,15 @@ class LifecycleRulesTest {
         assertThat(read("<Filter/>" + A_DAY)).hasSize(1);
 
         assertThatThrownBy(() -> read(rule)).isInstanceOfAny(S3Failure.class, ProblemException.class);
+    }
+
+    @Test
+    void refuses_rules_that_are_too_large_together() {
+        LifecycleRule[] large = IntStream.range(0, 500).mapToObj(number -> rule("rule " + number)
+                .filter(filter -> filter.prefix("a".repeat(1_000))).expiration(after -> after.days(1)).build())
+                .toArray(LifecycleRule[]::new);
+
+        assertFails("InvalidRequest", () -> set(owner, large));
     }
 
     @Test
