@@ -34,7 +34,7 @@ class PeerAddressTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "127.8.8.8", "10.1.2.3", "172.31.255.255", "192.168.0.1", "169.254.0.1",
             "100.64.0.1", "198.19.0.1", "[::1]", "[fe80::1]", "[fd12::1]", "[::ffff:127.0.0.1]", "[::ffff:10.0.0.1]",
-            "[64:ff9b::a00:1]", "[2002:a00:1::]", "[::127.0.0.1]", "localhost", "node.localhost"})
+            "[64:ff9b::a00:1]", "[2002:a00:1::]", "[::127.0.0.1]", "[::ffff:0:a00:1]", "localhost", "node.localhost"})
     void a_private_host_is_refused_unless_allowed(String host) {
         assertRefused(() -> strict.parse("http://" + host + ":8080"));
         assertThat(lenient.parse("http://" + host + ":8080")).hasPort(8080);
