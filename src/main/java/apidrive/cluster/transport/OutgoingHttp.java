@@ -19,6 +19,8 @@ import org.apache.hc.core5.http.config.Http1Config;
 public final class OutgoingHttp {
     private static final Http1Config HEADER_LIMITS =
             Http1Config.custom().setMaxLineLength(16_384).setMaxHeaderCount(100).build();
+    /** With a parser of its own for the headers, a connection applies these only to chunks and trailers. */
+    private static final Http1Config TRAILER_LIMITS = Http1Config.copy(HEADER_LIMITS).setMaxHeaderCount(5).build();
 
     private OutgoingHttp() {
     }
@@ -37,10 +39,11 @@ public final class OutgoingHttp {
                 });
     }
 
-    /** Starts a pool whose answers have at most 100 header fields of 16 KiB. It connects to any address. */
+    /** Starts a pool whose answers have at most 64 KiB of headers, and four trailers. It connects to any address. */
     public static PoolingHttpClientConnectionManagerBuilder connections(int max) {
         return PoolingHttpClientConnectionManagerBuilder.create().setMaxConnTotal(max).setMaxConnPerRoute(max)
-                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(HEADER_LIMITS).build());
+                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(TRAILER_LIMITS)
+                        .responseParserFactory(ignored -> new BoundedHeadParser(HEADER_LIMITS)).build());
     }
 
     /**
