@@ -143,7 +143,7 @@ final class DriveModule implements AutoCloseable {
                 network::slots, pieces.spaces(), pieces.mover(), responder, access.authenticator()));
         this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                 dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
-                s3(database), dav(database, shares));
+                s3(database, isReady), dav(database, shares));
 
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
@@ -201,7 +201,7 @@ final class DriveModule implements AutoCloseable {
         receivers.close();
     }
 
-    private Protocol s3(Database database) {
+    private Protocol s3(Database database, BooleanSupplier isReady) {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
                 new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
@@ -210,7 +210,7 @@ final class DriveModule implements AutoCloseable {
         Optional<ConfiguredKey> configured = context.config().protocols().s3Key()
                 .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));
         return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.authenticator(),
-                context.config().protocols().s3Domain(), context.clock());
+                context.config().protocols().s3Domain(), context.clock(), isReady);
     }
 
     private Protocol dav(Database database, Shares shares) {

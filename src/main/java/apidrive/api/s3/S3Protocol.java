@@ -1,11 +1,15 @@
 package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
+import static jakarta.servlet.http.HttpServletResponse.SC_SERVICE_UNAVAILABLE;
 
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 import apidrive.api.s3.convert.ErrorAnswers;
 import apidrive.api.s3.request.Features;
@@ -24,6 +28,7 @@ import apidrive.directory.s3.ConfiguredKey;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.LargeBodies;
+import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,6 +37,8 @@ import jakarta.servlet.http.HttpServletResponse;
 /** The S3 protocol: authenticates each request, and runs its operation. Thread-safe. */
 public final class S3Protocol implements Protocol {
     private static final int MAX_DOCUMENT_BYTES = 3 << 20;  // enough for 10,000 parts with SHA-256 checksums
+    /** What {@code mc ready} and the health checks of compose files for MinIO ask, without a signature. */
+    private static final Pattern HEALTH = Pattern.compile("/minio/health/(live|ready|cluster)");
 
     private final Drives drives;
     private final S3Storage storage;
@@ -40,11 +47,12 @@ public final class S3Protocol implements Protocol {
     private final Authenticator authenticator;
     private final Optional<String> domain;
     private final InstantSource clock;
+    private final BooleanSupplier isReady;
     private final LargeBodies bodies = new LargeBodies();
 
-    /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
+    /** {@code domain} is the setting APIDRIVE_S3_DOMAIN; {@code isReady} is the readiness check of the node. */
     public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Optional<ConfiguredKey> configured,
-            Authenticator authenticator, Optional<String> domain, InstantSource clock) {
+            Authenticator authenticator, Optional<String> domain, InstantSource clock, BooleanSupplier isReady) {
         this.drives = drives;
         this.storage = storage;
         this.keys = keys;
@@ -52,6 +60,7 @@ public final class S3Protocol implements Protocol {
         this.authenticator = authenticator;
         this.domain = domain;
         this.clock = clock;
+        this.isReady = isReady;
     }
 
     @Override
@@ -97,6 +106,11 @@ public final class S3Protocol implements Protocol {
         Optional<PostForm> form = !PostForm.isForm(head) ? Optional.empty()
                 : Optional.of(PostForm.read(head, http.getInputStream(), signatures, clock.instant()));
         S3Request request = form.isPresent() ? form.get().request() : authenticate(http, head);
+        if (request.identity().isEmpty() && AuthHeaders.isSafe(http) && head.address().bucket().isEmpty()
+                && HEALTH.matcher(head.address().path()).matches()) {
+            boolean isHealthy = request.key().endsWith("live") || isReady.getAsBoolean();
+            return Answer.of(isHealthy ? SC_OK : SC_SERVICE_UNAVAILABLE);
+        }
         cors.readRules(storage.settings(), request.identity(), request.bucket());
         cors.requireAllowed();
         Answer answer = execute(http, request, slow);

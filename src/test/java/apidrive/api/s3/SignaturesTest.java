@@ -243,6 +243,13 @@ class SignaturesTest {
     }
 
     @Test
+    void answers_the_health_checks_of_minio() {
+        assertThat(List.of("live", "ready", "other"))
+                .map(name -> TestClient.of(node).status("GET", "/s3/minio/health/" + name))
+                .containsExactly(200, 200, 403);
+    }
+
+    @Test
     void missing_features_answer_not_implemented_and_change_nothing() throws IOException {
         for (Call call : List.of(new Call("GET", "/s3/box?events=a&events=b&suffix="),
                 new Call("GET", "/s3/box?website"), new Call("PUT", "/s3/box?replication"),
