@@ -30,8 +30,12 @@ public record BucketNames(Database database) {
             AND NOT EXISTS (
                 SELECT FROM directory.space AS own
                   JOIN directory.entry AS top ON top.space = own.space AND top.parent IS NULL AND top.key = '/'
-                  JOIN directory.entry AS folder ON folder.space = own.space AND folder.parent = top.entry
-                 WHERE own.name = ? AND folder.key = claim.name || '/')""";
+                 WHERE own.name = ? AND EXISTS (
+                       SELECT FROM directory.entry
+                        WHERE space = own.space AND parent = top.entry AND key = claim.name || '/'
+                        UNION ALL
+                       SELECT FROM directory.place
+                        WHERE space = own.space AND parent = top.entry AND key = claim.name || '/'))""";
     private static final String INSERT =
             "INSERT INTO directory.bucket_name (name, space, bucket) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
     private static final String LOCK =
@@ -47,7 +51,10 @@ public record BucketNames(Database database) {
         return first(FIND, name);
     }
 
-    /** Returns the bucket that has claimed a name, unless {@code ownSpace} has a bucket of that name. */
+    /**
+     * Returns the bucket that has claimed a name, unless {@code ownSpace} has a bucket of that name, or had one within
+     * the time of its history. Otherwise an intruder could rename a bucket, claim its name, and get all later uploads.
+     */
     public Optional<Claim> findForeign(String name, String ownSpace) {
         return first(FIND_FOREIGN, name, ownSpace);
     }

@@ -198,6 +198,21 @@ class PublicBucketsTest {
     }
 
     @Test
+    void a_claimed_name_does_not_take_the_uploads_to_a_renamed_or_deleted_bucket() {
+        S3Client victim = other.client();
+        Stream.of("was-renamed", "was-deleted").forEach(name -> victim.createBucket(create -> create.bucket(name)));
+        other.person().ok("POST", "/api/drive/files/neighbour/was-renamed/?move=/new-name/");
+        victim.deleteBucket(delete -> delete.bucket("was-deleted"));
+
+        for (String name : List.of("was-renamed", "was-deleted")) {
+            bucket = name;
+            owner.createBucket(create -> create.bucket(name).acl("public-read-write"));
+
+            assertRefused("NoSuchBucket", () -> put(victim, "backup", "mine"));
+        }
+    }
+
+    @Test
     void a_limited_key_opens_nothing() {
         try (S3Client key = s3.limitedClient("Path", bucket)) {
             assertRefused("AccessDenied", () -> key.putBucketAcl(put -> put.bucket(bucket).acl("public-read")),
