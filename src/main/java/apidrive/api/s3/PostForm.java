@@ -39,6 +39,8 @@ import software.amazon.awssdk.utils.http.SdkHttpUtils;
  */
 record PostForm(Map<String, String> fields, S3Request request) {
     private static final int MAX_UNAUTHENTICATED_BYTES = 64 * 1024;
+    /** Any other text is ignored. With the key, the URL must fit into the headers of an answer. */
+    private static final Pattern REDIRECT = Pattern.compile("https?://\\p{Graph}{1,8000}");
     /** The fields that are headers of a PUT. */
     private static final Pattern HEADERS = Pattern.compile("cache-control|expires|content-(type|disposition|encoding"
             + "|language|md5)|x-amz-(meta-|checksum-|storage-class|server-side-|object-lock-|website-|tagging).*");
@@ -79,7 +81,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
     Answer answer(Answer ofPut) {
         String tag = ofPut.header("ETag").orElseThrow();
         String redirect = fields.getOrDefault("success_action_redirect", "");
-        if (redirect.matches("https?://\\p{Graph}+")) {
+        if (REDIRECT.matcher(redirect).matches()) {
             return ofPut.status(SC_SEE_OTHER).with("Location", redirect + (redirect.contains("?") ? "&" : "?")
                     + "bucket=" + request.bucket() + "&key=" + SdkHttpUtils.urlEncode(request.key()) + "&etag="
                     + SdkHttpUtils.urlEncode(tag));

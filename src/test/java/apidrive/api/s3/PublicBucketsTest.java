@@ -213,6 +213,16 @@ class PublicBucketsTest {
     }
 
     @Test
+    void a_form_ignores_a_redirect_that_is_too_long_for_a_header() {
+        allow("*", "s3:PutObject", "/*");
+        TestClient browser = anonymous.with("Content-Type", "multipart/form-data; boundary=b");
+        String form = "--b\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n".repeat(3).formatted("key", "a",
+                "success_action_redirect", "https://example.org/" + "a".repeat(60_000), "file; filename=a", "text");
+
+        browser.post("/s3/" + bucket, form + "--b--").is(204);
+    }
+
+    @Test
     void a_limited_key_opens_nothing() {
         try (S3Client key = s3.limitedClient("Path", bucket)) {
             assertRefused("AccessDenied", () -> key.putBucketAcl(put -> put.bucket(bucket).acl("public-read")),
