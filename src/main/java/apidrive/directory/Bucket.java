@@ -61,11 +61,16 @@ public record Bucket(int space, long entry, Versioning versioning, boolean hasLi
 
     /** Returns the bucket of a path, and checks a right to the path. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
     public static Bucket require(Connection connection, Found found, Right right) throws SQLException {
+        requireRight(found, right);
+        return of(connection, found);
+    }
+
+    /** Checks that a path is in a bucket, and a right to the path. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
+    static void requireRight(Found found, Right right) {
         if (found.entries().size() < 2 || !found.inherited().has(Right.SEE) && !found.mayPut()) {
             throw BUCKET_NOT_FOUND.because("there is no such bucket");
         }
         found.inherited().require(found.path(), right);
-        return of(connection, found);
     }
 
     /** Returns the bucket of a path that is in one. Checks no rights. */

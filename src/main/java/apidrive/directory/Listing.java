@@ -62,14 +62,26 @@ public final class Listing {
 
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
     public FileVersion open(FilePath file, Caller caller, Optional<Integer> version) {
+        if (version.isEmpty()) {
+            PathState state = visible(file, caller);
+            state.found().require(Right.READ);
+            return state.version().orElseThrow(() -> PathLookup.notFound(file));
+        }
         return database.inSnapshot(connection ->
                 FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version, caller));
     }
 
     /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
     public FileVersion describe(FilePath file, Caller caller) {
-        return database.inSnapshot(connection ->
-                FileLookup.current(connection, PathLookup.require(connection, file, caller)));
+        return visible(file, caller).version().orElseThrow(() -> PathLookup.notFound(file));
+    }
+
+    private PathState visible(FilePath path, Caller caller) {
+        PathState state = database.autocommit(connection -> PathState.find(connection, path, caller));
+        if (!state.found().isVisible()) {
+            throw PathLookup.notFound(path);
+        }
+        return state;
     }
 
     /** Brings the totals of the space up to date, and returns a folder that the caller may see. */

@@ -1,38 +1,30 @@
 package apidrive.directory;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.right.BucketAction;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import apidrive.directory.right.Subjects;
 
 /** Finds the entries of a path, and the caller's rights to them. Each read and each change of a file begins here. */
 public final class PathLookup {
-    private static final String FIND = """
-            WITH RECURSIVE found AS (
-                SELECT space, entry, 0 AS depth
-                  FROM directory.space JOIN directory.entry USING (space)
-                 WHERE space.name = ? AND parent IS NULL AND key = '/'
-                 UNION ALL
-                SELECT space, child.entry, depth + 1
-                  FROM found, LATERAL (SELECT entry FROM directory.entry
-                                        WHERE space = found.space AND parent = found.entry
-                                          AND key = (?::text[])[depth + 1] OFFSET 0) AS child)
-            SELECT found.space, found.entry, depth, is_recursive, may_see, may_read, may_add, may_change, may_delete,
-                   subject = 'bucket'
-              FROM found LEFT JOIN directory.right AS granted
-                                ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)
-               AND (ends_at IS NULL OR ends_at > now())
-             ORDER BY depth""";
+    /** The columns of {@code directory.find_paths} that {@link #read} reads. */
+    static final String COLUMNS = "space, entries, own_subjects, inherited_rights, last_rights, is_open_bucket";
+
+    private static final String FIND = "SELECT %s FROM directory.find_paths(?::jsonb)".formatted(COLUMNS);
     /** Adds the path of each {@code entry}, and leaves out the entries in the trash. */
     public static final String WITH_PATH = """
             JOIN LATERAL (
@@ -89,8 +81,16 @@ public final class PathLookup {
         }
     }
 
-    /** A row of {@link #FIND}: an entry of the path, and one right that the caller has to it, if any. */
-    private record Step(int space, long entry, int depth, boolean isRecursive, Rights granted, boolean isOpenBucket) {
+    /** A path, and the caller whose rights to it are wanted. */
+    public record Request(FilePath path, Caller caller) {
+        private Document document() {
+            return new Document().with("name", path.space()).with("keys", path.keys())
+                    .with("account", caller.account().map(UUID::toString).orElse(null))
+                    .with("credential", caller.credential().map(UUID::toString).orElse(null))
+                    .with("session", caller.session().map(UUID::toString).orElse(null))
+                    .with("administers", caller.isAdministrator())
+                    .with("others", Stream.concat(caller.otherSubjects().stream(), caller.secret().stream()));
+        }
     }
 
     private PathLookup() {
@@ -98,33 +98,33 @@ public final class PathLookup {
 
     /** Resolves a path as far as it exists. An unknown space looks like one in which the caller has no rights. */
     public static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
-        List<String> subjects = caller.withoutLimit().subjectList(connection);
-        List<Step> steps = Sql.rows(connection, FIND,
-                row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4), Rights.of(row),
-                        row.getBoolean(10)),
-                path.space(), connection.createArrayOf("text", path.keys().toArray()), connection.createArrayOf("text",
-                        Stream.concat(subjects.stream(), Stream.of(Subjects.BUCKET)).toArray()));
-        if (steps.isEmpty()) {
+        Request request = new Request(path, caller);
+        return Sql.first(connection, FIND, row -> read(connection, row, request), json(List.of(request)))
+                .orElseThrow();
+    }
+
+    /** The argument of {@code directory.find_paths}. */
+    static String json(List<Request> requests) {
+        return new String(Format.JSON.write(requests.stream().map(Request::document).toList()), UTF_8);
+    }
+
+    /** Reads {@link #COLUMNS}. Runs a statement for a token without an account, and for others in an open bucket. */
+    static Found read(Connection connection, ResultSet row, Request request) throws SQLException {
+        FilePath path = request.path();
+        Caller caller = request.caller();
+        int space = row.getInt("space");
+        if (row.wasNull()) {
             return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE, BucketGrants.NONE);
         }
-        int last = steps.get(steps.size() - 1).depth();
-        Rights inherited = caller.isStillAdministrator(subjects) ? Rights.ALL : Rights.NONE;
-        Rights own = Rights.NONE;
-        for (Step step : steps) {
-            if (step.isOpenBucket() || caller.isGuest()) {
-                continue;
-            }
-            if (step.isRecursive()) {
-                inherited = inherited.or(step.granted());
-            } else if (step.depth() == last) {
-                own = own.or(step.granted());
-            }
-        }
-        List<Long> entries = steps.stream().map(Step::entry).distinct().toList();
-        int space = steps.get(0).space();
+        List<Long> entries = Sql.list(row, "entries", Long.class);
+        List<String> subjects = caller.subjectList(connection, Sql.list(row, "own_subjects", String.class));
+        boolean hasRights = !subjects.isEmpty() && !caller.isGuest();
+        Rights inherited = caller.isStillAdministrator(subjects) ? Rights.ALL
+                : hasRights ? Rights.ofBits(row.getInt("inherited_rights")) : Rights.NONE;
+        Rights own = hasRights ? Rights.ofBits(row.getInt("last_rights")) : Rights.NONE;
         BucketGrants grants = BucketGrants.NONE;
-        if (!inherited.equals(Rights.ALL) && !caller.isLink() && !caller.limit().isLimited()
-                && steps.stream().anyMatch(Step::isOpenBucket)) {
+        if (row.getBoolean("is_open_bucket") && !inherited.equals(Rights.ALL) && !caller.isLink()
+                && !caller.limit().isLimited()) {
             grants = BucketGrants.at(connection, space, path, entries, subjects);
             inherited = inherited.or(path.isFolder() ? grants.rightsToFolder() : grants.rights());
         }

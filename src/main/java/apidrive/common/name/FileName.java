@@ -29,10 +29,13 @@ public final class FileName {
         requireCharacters(name);
     }
 
-    /** Throws MALFORMED if {@code text}, a path or a part of one, contains U+0000. */
+    /** Throws MALFORMED if {@code text}, a path or a part of one, contains U+0000 or half a character. */
     public static void requireCharacters(String text) {
         if (text.indexOf('\0') >= 0) {
             throw MALFORMED.because("a name cannot contain U+0000");
+        }
+        if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+            throw MALFORMED.because("a name cannot contain half of a surrogate pair, which UTF-8 cannot encode");
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
@@ -101,6 +102,12 @@ public final class Sql {
     public static <T> Array array(Connection connection, String type, Collection<T> items, Function<T, ?> value)
             throws SQLException {
         return connection.createArrayOf(type, items.stream().map(value).toArray());
+    }
+
+    /** Returns the elements of an array column, of which none is null; none if the column is null. */
+    public static <T> List<T> list(ResultSet row, String column, Class<T> type) throws SQLException {
+        Array array = row.getArray(column);
+        return array == null ? List.of() : Stream.of((Object[]) array.getArray()).map(type::cast).toList();
     }
 
     /** Binds all parameters of a statement. */

@@ -39,19 +39,8 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     public static final Caller LIFECYCLE =
             new Caller("lifecycle rule", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
 
-    /**
-     * A running request, such as a slow upload, loses its rights when its credential is revoked, and some minutes
-     * after it has expired. It loses them with its session only after a reset, so that a long download outlasts a
-     * session that expires. A request that began as an administrator's loses its rights when the account is demoted.
-     */
-    private static final String ACCOUNT_AND_GROUPS = """
-            SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
-              FROM directory.account, (SELECT ?::uuid, ?::uuid) AS sent (credential, session)
-             WHERE account = ? AND NOT is_disabled AND (is_administrator OR NOT ?)
-               AND (sent.credential IS NULL OR EXISTS (
-                    SELECT FROM directory.credential WHERE id = sent.credential AND account = account.account))
-               AND (sent.session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'
-                    OR EXISTS (SELECT FROM directory.session WHERE id = sent.session))""";
+    private static final String ACCOUNT_AND_GROUPS =
+            "SELECT unnest(subjects) FROM directory.account_subjects(?, ?::uuid, ?::uuid, ?)";
 
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
@@ -149,10 +138,11 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     /** Returns the {@link #subjects} as a list; none at all if the access has ended since the request began. */
     public List<String> subjectList(Connection connection) throws SQLException {
-        if (limit.isLimited()) {
-            return List.of();
-        }
-        List<String> own = accountAndGroups(connection);
+        return limit.isLimited() ? List.of() : subjectList(connection, accountAndGroups(connection));
+    }
+
+    /** Returns the {@link #subjectList} without the limit, given the {@link #accountAndGroups} without it. */
+    public List<String> subjectList(Connection connection, List<String> own) throws SQLException {
         if (own.isEmpty() && isSignedIn() && (account.isPresent() || !actor().hasAccess(connection))) {
             return List.of();
         }
@@ -174,8 +164,8 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     /** Returns the subjects of the caller's account and its groups; none if it is disabled, or if limited. */
     public List<String> accountAndGroups(Connection connection) throws SQLException {
         return account.isEmpty() || limit.isLimited() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
-                row -> Subjects.account(row.getObject(1, UUID.class)), credential.orElse(null), session.orElse(null),
-                account.get(), isAdministrator);
+                row -> row.getString(1), account.get(), credential.orElse(null), session.orElse(null),
+                isAdministrator);
     }
 
     /**

@@ -39,6 +39,12 @@ public record Rights(Set<Right> granted) {
         return new Rights(granted);
     }
 
+    /** Reads rights in which the bit {@code 1 << n} is the {@link Right} with the ordinal {@code n}. */
+    public static Rights ofBits(int bits) {
+        return new Rights(Stream.of(Right.values()).filter(right -> (bits & 1 << right.ordinal()) != 0)
+                .collect(Collectors.toSet()));
+    }
+
     public boolean has(Right right) {
         return granted.contains(right);
     }

@@ -22,6 +22,7 @@ import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathState;
 import apidrive.directory.history.History;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -94,6 +95,23 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
         boolean isFolder = key.key().endsWith("/") && found.entries().size() == found.path().keys().size();
         return new KeyHistory(connection, Bucket.require(connection, found, right), key.key(),
                 found.exists() || isFolder ? found.last() : NO_ENTRY);
+    }
+
+    /** Whether {@link #latest} knows the key: it is a file, or it can be neither a delete marker nor a folder. */
+    static boolean isLatestKnown(PathState state) {
+        return state.current().isPresent() || !state.found().path().key().isEmpty()
+                && state.bucket().orElseThrow().versioning() == Bucket.Versioning.NEVER;
+    }
+
+    /** Returns the current version of a key's file. */
+    static Optional<Item> latest(PathState state) {
+        return state.current().map(current -> {
+            Optional<FileVersion> file = Optional.of(current.version());
+            KeyVersion version = new KeyVersion(state.bucket().orElseThrow(),
+                    KeyVersion.id(current.s3().id().orElse(null)), true, false, current.version().storedAt(), file,
+                    new KeyAttributes(current.s3().tags(), current.s3().checksum()));
+            return new Item(version, 0, state.found().last(), file);
+        });
     }
 
     /** Returns the version with this id; without an id, the latest one, which may be a delete marker. */

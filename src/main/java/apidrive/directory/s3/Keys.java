@@ -25,6 +25,7 @@ import apidrive.directory.LockRows;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathState;
 import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
@@ -72,6 +73,13 @@ public final class Keys {
 
     /** Returns a version that the caller may read, or a delete marker. */
     public Optional<KeyVersion> find(ObjectKey key, Optional<String> versionId, Caller caller) {
+        if (versionId.isEmpty()) {
+            PathState state = database.autocommit(connection -> PathState.find(connection, key.path(), caller));
+            state.requireBucket(Right.READ);
+            if (KeyHistory.isLatestKnown(state)) {
+                return KeyHistory.latest(state).map(KeyHistory.Item::version);
+            }
+        }
         return database.inSnapshot(connection ->
                 KeyHistory.of(connection, key, caller, Right.READ).find(versionId).map(KeyHistory.Item::version));
     }
