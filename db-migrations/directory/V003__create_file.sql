@@ -215,16 +215,17 @@ CREATE TABLE directory.content (
     content       uuid        NOT NULL,
     root          bytea       NOT NULL CHECK (octet_length(root) = 32),
     size          bigint      NOT NULL CHECK (size >= 0),
-    sha1          bytea       NOT NULL CHECK (octet_length(sha1) = 20),
+    sha1          bytea       CHECK (octet_length(sha1) = 20),
     sha256        bytea       NOT NULL CHECK (octet_length(sha256) = 32),
-    sha512        bytea       NOT NULL CHECK (octet_length(sha512) = 64),
+    sha512        bytea       CHECK (octet_length(sha512) = 64),
     stored_at     timestamptz NOT NULL,
     aes_key       bytea       CHECK (octet_length(aes_key) = 32),
     md5           bytea       CHECK (octet_length(md5) = 16),
     deflated      boolean     NOT NULL DEFAULT false,
-    multipart_tag text        CHECK (multipart_tag IS NULL OR aes_key IS NOT NULL),
+    multipart_tag text,
     payer         text,
-    CHECK ((aes_key IS NULL) = (md5 IS NULL)),
+    CHECK (num_nonnulls(aes_key) = num_nonnulls(md5, multipart_tag)),
+    CHECK (aes_key IS NOT NULL OR num_nulls(sha1, sha512) = 0),
     PRIMARY KEY (space, content)
 );
 
@@ -237,11 +238,12 @@ COMMENT ON COLUMN directory.content.content IS
     'Pin of the chunks. A move gives it to a second space; it is released some days after no version uses it';
 COMMENT ON COLUMN directory.content.root IS 'SHA-256 of the root chunk';
 COMMENT ON COLUMN directory.content.size IS 'Size in bytes';
-COMMENT ON COLUMN directory.content.sha1 IS 'SHA-1 of the bytes';
-COMMENT ON COLUMN directory.content.sha256 IS 'SHA-256 of the bytes';
-COMMENT ON COLUMN directory.content.sha512 IS 'SHA-512 of the bytes';
+COMMENT ON COLUMN directory.content.sha1 IS 'SHA-1 of the bytes; null in private spaces';
+COMMENT ON COLUMN directory.content.sha256 IS
+    'SHA-256 of the bytes; if they were uploaded in parts, the SHA-256 of the SHA-256s of the parts';
+COMMENT ON COLUMN directory.content.sha512 IS 'SHA-512 of the bytes; null in private spaces';
 COMMENT ON COLUMN directory.content.stored_at IS 'When the bytes were stored';
-COMMENT ON COLUMN directory.content.md5 IS 'MD5 of the bytes, for protocols that show it; null in public spaces';
+COMMENT ON COLUMN directory.content.md5 IS 'MD5 of the bytes; null in public spaces and after an upload in parts';
 COMMENT ON COLUMN directory.content.payer IS
     'The account or address that stored public bytes, for pending_release; null: the space';
 COMMENT ON COLUMN directory.content.deflated IS 'Whether the bytes were compressed before they were encrypted';

@@ -64,6 +64,7 @@ CREATE TABLE directory.part (
     aes_key   bytea       NOT NULL CHECK (octet_length(aes_key) = 32),
     deflated  boolean     NOT NULL,
     md5       bytea       NOT NULL CHECK (octet_length(md5) = 16),
+    sha256    bytea       NOT NULL CHECK (octet_length(sha256) = 32),
     checksum  jsonb       NOT NULL,
     stored_at timestamptz NOT NULL,
     payer     text,
@@ -90,6 +91,7 @@ COMMENT ON COLUMN directory.part.size IS 'Size of the plain bytes';
 COMMENT ON COLUMN directory.part.aes_key IS 'AES-256-CTR key of the chunks';
 COMMENT ON COLUMN directory.part.deflated IS 'Whether the bytes were compressed before they were encrypted';
 COMMENT ON COLUMN directory.part.md5 IS 'MD5 of the plain bytes: the ETag of the part';
+COMMENT ON COLUMN directory.part.sha256 IS 'SHA-256 of the plain bytes';
 COMMENT ON COLUMN directory.part.checksum IS 'Checksums of the plain bytes, by their algorithms';
 COMMENT ON COLUMN directory.part.payer IS
     'The account that stored the part, for pending_release if the part never becomes a file';

@@ -124,7 +124,7 @@ public final class FileRows {
     /** Reads {@link #COLUMNS}. {@code name} is the name of the file. */
     public static FileVersion version(ResultSet row, String name) throws SQLException {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes("root")), row.getLong("size"),
-                ObjectDigests.of(row.getBytes("sha1"), row.getBytes("sha256"), row.getBytes("sha512")),
+                digests(row),
                 new Label(row.getString("media_type"), Optional.of(name), metadata(row.getString("headers"))));
         Optional<PrivateContent> encrypted = privateContent(row);
         FileStat stat = new FileStat(Optional.ofNullable(row.getBigDecimal("mtime")).map(FileStat::ofSeconds),
@@ -132,6 +132,17 @@ public final class FileRows {
         return new FileVersion(row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
                 metadata(row.getString("metadata")), stat, Instants.instant(row, "file_stored_at"),
                 ObjectLock.of(row));
+    }
+
+    private static ObjectDigests digests(ResultSet row) throws SQLException {
+        byte[] sha256 = row.getBytes("sha256");
+        String multipartTag = row.getString("multipart_tag");
+        if (multipartTag != null) {
+            int parts = Integer.parseInt(multipartTag.substring(multipartTag.indexOf('-') + 1));
+            return ObjectDigests.ofParts(sha256, parts);
+        }
+        byte[] sha1 = row.getBytes("sha1");
+        return sha1 == null ? ObjectDigests.ofSha256(sha256) : ObjectDigests.of(sha1, sha256, row.getBytes("sha512"));
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row) throws SQLException {
@@ -143,8 +154,8 @@ public final class FileRows {
         ContentEncoding encoding = multipartTag.isPresent()
                 ? new ContentEncoding(new ContentKey(key), ContentEncoding.Layout.PART_LIST)
                 : new ContentEncoding(new ContentKey(key), row.getBoolean("deflated"));
-        String md5 = HexFormat.of().formatHex(row.getBytes("md5"));
-        return Optional.of(new PrivateContent(encoding, md5, multipartTag));
+        byte[] md5 = row.getBytes("md5");
+        return Optional.of(new PrivateContent(encoding, multipartTag.orElseGet(() -> HexFormat.of().formatHex(md5))));
     }
 
     static Optional<FileVersion> find(Connection connection, int space, long entry, int version,
@@ -160,10 +171,11 @@ public final class FileRows {
         HexFormat hex = HexFormat.of();
         Optional<ContentEncoding> encoding = draft.encrypted().map(PrivateContent::encoding);
         int rows = Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
-                hex.parseHex(object.digests().sha1()),
-                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now,
+                object.digests().sha1().map(hex::parseHex).orElse(null),
+                hex.parseHex(object.tag(), 0, 2 * Digest.BYTES),
+                object.digests().sha512().map(hex::parseHex).orElse(null), now,
                 encoding.map(one -> one.key().bytes()).orElse(null),
-                draft.encrypted().map(one -> hex.parseHex(one.md5())).orElse(null),
+                draft.encrypted().flatMap(PrivateContent::md5).map(hex::parseHex).orElse(null),
                 encoding.filter(ContentEncoding::isCompressed).isPresent(),
                 draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null),
                 draft.encrypted().isPresent() ? null : owner.id(), pin, pin);

@@ -40,13 +40,13 @@ public record FileVersion(int number, UUID content, StoredObject object, Optiona
         return PageLimit.bytes(object.label().fileName().orElse("")) + PageLimit.bytes(object.label().mediaType());
     }
 
-    /** The MD5 of the bytes in hexadecimal digits; empty in a public space. */
+    /** The MD5 of the bytes in hexadecimal digits; empty in a public space, and after an upload in parts. */
     public Optional<String> md5() {
-        return encrypted.map(PrivateContent::md5);
+        return encrypted.flatMap(PrivateContent::md5);
     }
 
     /** The ETag of a private file in S3, without quotes: its MD5, or the MD5 of its N parts' MD5s and {@code -N}. */
     public String entityTagOfS3() {
-        return encrypted.flatMap(PrivateContent::multipartTag).or(this::md5).orElseThrow();
+        return encrypted.orElseThrow().entityTag();
     }
 }

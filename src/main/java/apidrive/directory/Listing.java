@@ -3,6 +3,7 @@ package apidrive.directory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -82,6 +83,11 @@ public final class Listing {
             throw PathLookup.notFound(path);
         }
         return state;
+    }
+
+    /** Returns the {@link PartSizes} of a version that the caller has found. */
+    public List<Long> partSizes(FileVersion version) {
+        return PartSizes.of(database, version);
     }
 
     /** Brings the totals of the space up to date, and returns a folder that the caller may see. */

@@ -66,7 +66,7 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
      */
     boolean repeats(FileVersion version) {
         Label old = version.object().label();
-        return object.size() == version.object().size() && object.digests().equals(version.object().digests())
+        return object.size() == version.object().size() && object.tag().equals(version.object().tag())
                 && object.label().contentEncoding().equals(old.contentEncoding())
                 && version.metadata().entrySet().stream().allMatch(item ->
                         OF_FILE_SYSTEM.contains(item.getKey()) || metadata.entrySet().contains(item));

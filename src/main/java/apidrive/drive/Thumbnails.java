@@ -25,7 +25,7 @@ public final class Thumbnails {
     private static final int MAX_RUNNING = 2;
 
     /** Equal private files have different roots, so a quick answer reveals nothing about other people's files. */
-    private record Key(Digest root, String sha256, long size) {
+    private record Key(Digest root, String tag, long size) {
     }
 
     private final Bulkhead decoderLimit = new Bulkhead(MAX_RUNNING, "too many thumbnails are waiting");
@@ -48,7 +48,7 @@ public final class Thumbnails {
             throw UNSUPPORTED_MEDIA_TYPE.because("this file is too large for a thumbnail");
         }
         file.reportRead();
-        Key key = new Key(file.object().root(), file.object().digests().sha256(), size);
+        Key key = new Key(file.object().root(), file.object().tag(), size);
         Optional<Thumbnail> thumbnail = cache.getIfPresent(key);
         if (thumbnail == null) {
             thumbnail = decoderLimit.run(() -> decodeOnce(key, file));

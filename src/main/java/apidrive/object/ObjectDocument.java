@@ -15,9 +15,8 @@ public final class ObjectDocument {
 
     public static Document of(StoredObject object) {
         Document document = new Document().with("Root", object.id()).with("RootDigest", object.root().toString())
-                .with("Size", object.size())
-                .with("Sha1", object.digests().sha1()).with("Sha256", object.digests().sha256())
-                .with("Sha512", object.digests().sha512()).with("MediaType", object.label().mediaType())
+                .with("Size", object.size());
+        object.digests().addTo(document).with("MediaType", object.label().mediaType())
                 .with("FileName", object.label().fileName().orElse(null));
         object.label().contentEncoding().ifPresent(encoding -> document.with("ContentEncoding", encoding));
         return document;

@@ -113,7 +113,8 @@ public final class ObjectPeers {
 
     private static boolean matches(StoredObject object, String text) {
         ObjectDigests digests = object.digests();
-        return List.of(object.id().toString(), digests.sha1(), digests.sha256(), digests.sha512()).contains(text);
+        return text.equals(object.id().toString())
+                || List.of(digests.sha1(), digests.sha256(), digests.sha512()).contains(Optional.of(text));
     }
 
     /** Whether peers can be trusted, which is the case in a closed network: they all have the shared key. */

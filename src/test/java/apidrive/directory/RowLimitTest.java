@@ -51,7 +51,6 @@ import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -462,7 +461,7 @@ class RowLimitTest {
         ObjectDigests digests = new ObjectDigests("0".repeat(40), "0".repeat(64), "0".repeat(128));
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
         return new VersionDraft(directory.newPin(), new StoredObject(Digest.of(new byte[0]), 0, digests, Label.NONE),
-                Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), metadata);
+                Optional.of(new PrivateContent(encoding, "0".repeat(32))), metadata);
     }
 
     /** Returns text that PostgreSQL cannot compress. */

@@ -74,7 +74,7 @@ public abstract class RowsOnly {
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
         return new VersionDraft(directory.newPin(),
                 new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE),
-                Optional.of(new PrivateContent(encoding, "0".repeat(32), multipartTag)), Map.of());
+                Optional.of(new PrivateContent(encoding, multipartTag.orElse("0".repeat(32)))), Map.of());
     }
 
     protected void move(Caller caller, String from, String to) {

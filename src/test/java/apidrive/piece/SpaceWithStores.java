@@ -1,5 +1,20 @@
 package apidrive.piece;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
 import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.SmallNetwork;
@@ -41,20 +56,6 @@ import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import apidrive.piece.server.LocalStores;
 import apidrive.testing.TestDatabase;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** A space with stores in a real directory. There is no node: a test steps the jobs and the clock itself. */
 final class SpaceWithStores implements AutoCloseable {
@@ -218,7 +219,7 @@ final class SpaceWithStores implements AutoCloseable {
         hasher.update(encrypted);
         StoredObject object = new StoredObject(addChunk(tree.root(hasher.digests())).digest(), plain.length,
                 hasher.digests(), Label.NONE);
-        PrivateContent content = new PrivateContent(new ContentEncoding(key, false), "0".repeat(32), Optional.empty());
+        PrivateContent content = new PrivateContent(new ContentEncoding(key, false), "0".repeat(32));
         return directory.put(FilePath.parse(NAME, name), CALLER, Precondition.NONE,
                 new VersionDraft(directory.newPin(), object, Optional.of(content), Map.of())).version();
     }

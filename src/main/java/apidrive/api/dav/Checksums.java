@@ -7,6 +7,9 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import apidrive.common.tree.ObjectDigests;
 import apidrive.directory.FileVersion;
@@ -54,8 +57,9 @@ final class Checksums {
     static Element property(FileVersion version, Xml xml) {
         ObjectDigests digests = version.object().digests();
         Element checksums = xml.elementIn(NAMESPACE, "oc:checksums");
-        checksums.appendChild(xml.elementIn(NAMESPACE, "oc:checksum")).setTextContent("SHA1:" + digests.sha1()
-                + version.md5().map(md5 -> " MD5:" + md5).orElse("") + " SHA256:" + digests.sha256());
+        String known = Stream.of(digests.sha1().map("SHA1:"::concat), version.md5().map("MD5:"::concat),
+                digests.sha256().map("SHA256:"::concat)).flatMap(Optional::stream).collect(Collectors.joining(" "));
+        checksums.appendChild(xml.elementIn(NAMESPACE, "oc:checksum")).setTextContent(known);
         return checksums;
     }
 

@@ -2,11 +2,12 @@ package apidrive.api.dav;
 
 import java.util.Optional;
 
+import apidrive.common.wire.Digest;
 import apidrive.directory.FileVersion;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.log.FolderTotal;
 
-/** The entity tags of WebDAV: the first digits of a file's SHA-256, or the tag of a folder. */
+/** The entity tags of WebDAV: the first digits of a file's SHA-256 or composite hash, or the tag of a folder. */
 final class EntityTags {
     /** The test suite litmus limits its If header to 200 bytes, which is too short for all 64 digits. */
     private static final int DIGITS = 48;
@@ -21,6 +22,7 @@ final class EntityTags {
 
     /** Returns the strong tag, in its quotes. */
     static String of(FileVersion version) {
-        return '"' + version.object().digests().sha256().substring(0, DIGITS) + '"';
+        String tag = version.object().tag();
+        return '"' + tag.substring(0, DIGITS) + tag.substring(2 * Digest.BYTES) + '"';
     }
 }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.function.Function;
 
 import apidrive.common.sql.Page;
-import apidrive.common.tree.ObjectDigests;
 import apidrive.common.wire.Document;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
@@ -62,9 +61,7 @@ public final class FileDocuments {
     static Document info(FilePath path, FileVersion version) {
         Document metadata = new Document();
         version.metadata().forEach(metadata::with);
-        ObjectDigests digests = version.object().digests();
-        return file(path.name(), version).with("Metadata", metadata).with("Sha1", digests.sha1())
-                .with("Sha256", digests.sha256()).with("Sha512", digests.sha512());
+        return version.object().digests().addTo(file(path.name(), version).with("Metadata", metadata));
     }
 
     /** A row of the log, for people to read. */
@@ -95,9 +92,9 @@ public final class FileDocuments {
                 .with("Group", item.group().toString());
     }
 
-    /** The strong entity tag, in its quotes: the SHA-256 of the bytes. */
+    /** The strong entity tag, in its quotes: the SHA-256 of the bytes, or their composite hash. */
     static String tag(FileVersion version) {
-        return '"' + version.object().digests().sha256() + '"';
+        return '"' + version.object().tag() + '"';
     }
 
     static Map<String, String> fields(FileVersion version) {

@@ -3,6 +3,7 @@ package apidrive.api.files;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import apidrive.api.objects.UploadResource;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Disposition;
+import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.directory.Entry;
 import apidrive.directory.FileVersion;
@@ -72,10 +74,16 @@ public abstract class FileRoutes implements Handler {
                 .with("Tag", folder.entry().total().map(FolderTotal::entityTag).orElse(null)));
     }
 
+    /** Adds what a client needs to verify the tag of a version that was uploaded in parts. */
+    final Document withPartSizes(Document info, FileVersion version) {
+        List<Long> sizes = parts.listing().partSizes(version);
+        return sizes.isEmpty() ? info : info.with("PartSizes", sizes);
+    }
+
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */
     final Answer thumbnail(FileRequest request, OpenFile file) {
         Thumbnail thumbnail = parts.thumbnails().of(file.object(), request.number("thumbnail"));
-        boolean hasTag = request.text("tag").contains(file.version().object().digests().sha256());
+        boolean hasTag = request.text("tag").contains(file.version().object().tag());
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("X-Content-Type-Options", "nosniff")
                 .with("Cache-Control", hasTag ? CACHE_FOR_A_DAY : CACHE_CONTROL);
     }

@@ -103,7 +103,7 @@ public final class FilesHandler extends FileRoutes {
         }
         if (request.isSet("info")) {
             FileVersion version = parts.listing().open(path, drive.caller(), request.version());
-            Document info = FileDocuments.info(path, version);
+            Document info = withPartSizes(FileDocuments.info(path, version), version);
             if (drive.caller().isAdministrator()) {
                 info.with("Root", version.object().id());  // also of private bytes, which the block list needs
             }
@@ -130,7 +130,7 @@ public final class FilesHandler extends FileRoutes {
         }
         OpenFile file = past.open(path, moment);
         if (request.isSet("info")) {
-            return request.answer(FileDocuments.info(path, file.version()));
+            return request.answer(withPartSizes(FileDocuments.info(path, file.version()), file.version()));
         }
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
     }

@@ -14,6 +14,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Right;
 import apidrive.directory.secret.Secret;
@@ -117,10 +118,15 @@ public final class LinkHandler extends FileRoutes {
         FilePath path = requested.isFolder() ? share.path() : requested;
         Document info = path.isFolder()
                 ? new Document().with("Name", path.isTop() ? path.space() : path.name()).with("Kind", "folder")
-                : FileDocuments.file(path.name(), parts.listing().describe(path, drive.caller()));
+                : file(path, drive);
         return info.with("SharedBy", share.createdBy()).with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null))
                 .with("DownloadsLeft", links.downloadsLeft(link).orElse(null));
+    }
+
+    private Document file(FilePath path, Drive drive) {
+        FileVersion version = parts.listing().describe(path, drive.caller());
+        return withPartSizes(FileDocuments.file(path.name(), version), version);
     }
 
     private Answer get(FileRequest request, Links.Open link, Drive drive) {

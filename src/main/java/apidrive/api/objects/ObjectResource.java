@@ -118,8 +118,8 @@ public final class ObjectResource {
         ObjectDigests digests = open.object().digests();
         Map<String, String> fields = new HashMap<>(ContentHeaders.fields(open.object().label(),
                 download != null && !download.equals("false"), Label.of(null, name).fileName()));
-        fields.put(UploadRequest.REPR_DIGEST,
-                "sha-256=:" + base64(digests.sha256()) + ":, sha-512=:" + base64(digests.sha512()) + ":");
+        digests.sha256().ifPresent(sha256 -> fields.put(UploadRequest.REPR_DIGEST,
+                "sha-256=:" + base64(sha256) + ":, sha-512=:" + base64(digests.sha512().orElseThrow()) + ":"));
         return downloads.of(open, fields, request).with(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL).toResponse();
     }
 

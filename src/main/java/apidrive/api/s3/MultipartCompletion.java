@@ -1,7 +1,6 @@
 package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.BUSY;
-import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -17,12 +16,9 @@ import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.Bucket;
 import apidrive.directory.Precondition;
-import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
-import apidrive.drive.upload.PartJoiner;
 import apidrive.http.Answer;
 
 /** Completes a multipart upload. A repeated request gets the first result, and writes nothing. */
@@ -58,23 +54,12 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
     private Multipart.Result write(Multiparts.WithParts chosen) throws IOException {
         Precondition condition = S3Conditions.ofWrite(call.request());
         storage.keys().requirePut(chosen.upload().key(), call.caller(), chosen.upload().settings().lock(), condition);
-        Optional<MultipartChecksum> checksum = MultipartChecksum.of(chosen.upload().settings(), call.request());
-        PartJoiner.Joined joined = call.drive().parts().hash(chosen, block -> {
-            checksum.ifPresent(sum -> sum.update(block));
-            call.slow().keepAlive(() -> earlyAnswer(chosen.upload()));
-        });
-        requireSize(joined.size());
-        Map<String, String> sums = checksum.map(sum -> sum.finish(chosen.parts())).orElse(Map.of());
-        return call.drive().parts().storeAndCommit(joined,
+        requireSize(chosen.size());
+        Map<String, String> sums = MultipartChecksum.of(chosen.upload().settings(), call.request())
+                .map(sum -> sum.combine(chosen.parts())).orElse(Map.of());
+        return call.drive().parts().join(chosen,
                 list -> storage.multiparts().complete(chosen, call.caller(), list, sums, condition))
                 .orElseThrow(() -> BUSY.because("a part was replaced during the completion; try again", RETRY));
-    }
-
-    /** Returns the headers of an answer that begins before the version is written. */
-    private Answer earlyAnswer(Multipart upload) {
-        Bucket bucket = storage.buckets().get(call.space(), call.bucket(), call.caller());
-        return ObjectHeaders.withNewVersion(Answer.of(SC_OK),
-                bucket.versioning() == Bucket.Versioning.ENABLED ? upload.id().toString() : KeyVersion.NULL_ID);
     }
 
     private void requireSize(long size) {

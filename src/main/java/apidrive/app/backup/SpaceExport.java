@@ -18,6 +18,7 @@ import apidrive.client.cli.Progress;
 import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TagHasher;
 import apidrive.directory.FileVersion;
 import apidrive.directory.backup.SpaceTree;
 import apidrive.object.read.MovedObjects;
@@ -124,7 +125,7 @@ final class SpaceExport {
         }
     }
 
-    private static boolean fits(SpaceTree.Child child, Path path) throws IOException {
+    private boolean fits(SpaceTree.Child child, Path path) throws IOException {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return true;
         }
@@ -132,9 +133,9 @@ final class SpaceExport {
                 : Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) && matches(child.file().get(), path);
     }
 
-    private static boolean matches(FileVersion file, Path path) throws IOException {
+    private boolean matches(FileVersion file, Path path) throws IOException {
         return Files.size(path) == file.object().size()
-                && DiskFiles.sha256(path).toString().equals(file.object().digests().sha256());
+                && TagHasher.tag(path, tree.partSizes(file)).equals(file.object().tag());
     }
 
     private void writeFile(FileVersion file, Path target) throws IOException {
@@ -149,7 +150,7 @@ final class SpaceExport {
                 }
             }
             if (!matches(file, draft)) {
-                throw DIGEST_MISMATCH.because("its bytes do not match the SHA-256 in the directory");
+                throw DIGEST_MISMATCH.because("its bytes do not match the hash in the directory");
             }
             DiskFiles.replace(draft, target);
             writtenBytes += file.object().size();

@@ -57,9 +57,9 @@ public final class ObjectTable {
         }
         Sql.run(connection, SAVE, array(connection, "uuid", stored, object -> object.id().uuid()),
                 array(connection, "bigint", stored, StoredObject::size),
-                bytes(connection, stored, object -> object.digests().sha1()),
-                bytes(connection, stored, object -> object.digests().sha256()),
-                bytes(connection, stored, object -> object.digests().sha512()),
+                bytes(connection, stored, object -> object.digests().sha1().orElseThrow()),
+                bytes(connection, stored, object -> object.digests().sha256().orElseThrow()),
+                bytes(connection, stored, object -> object.digests().sha512().orElseThrow()),
                 array(connection, "text", stored, object -> object.label().mediaType()),
                 array(connection, "text", stored, object -> object.label().fileName().orElse(null)),
                 array(connection, "text", stored, object -> object.label().contentEncoding().orElse(null)),

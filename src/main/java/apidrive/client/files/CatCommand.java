@@ -2,15 +2,14 @@ package apidrive.client.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
+import apidrive.common.tree.TagHasher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -42,17 +41,18 @@ public final class CatCommand extends Subcommand {
             throw new CommandFailure(ExitCode.FAILED, path + " is a folder; apidrive ls lists it");
         }
         file.encodingNote().ifPresent(err()::println);
-        MessageDigest sha256 = FileDigest.begin();
-        files.reader(RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
-        if (!FileDigest.finish(sha256).equals(file.sha256())) {
+        FileHash expected = file.hash();
+        TagHasher hasher = new TagHasher(expected.partSizes());
+        files.reader(RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, hasher));
+        if (!hasher.tag().equals(expected.tag())) {
             throw new CommandFailure(ExitCode.FAILED, path + ": the bytes that arrived are damaged");
         }
     }
 
-    private static void write(ByteBuffer bytes, MessageDigest sha256) throws IOException {
+    private static void write(ByteBuffer bytes, TagHasher hasher) throws IOException {
         byte[] copy = new byte[bytes.remaining()];
         bytes.get(copy);
-        sha256.update(copy);
+        hasher.write(copy);
         System.out.write(copy);
         if (System.out.checkError()) {
             throw new IOException("standard output was closed");

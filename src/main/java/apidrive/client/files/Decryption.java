@@ -22,7 +22,7 @@ record Decryption(RemoteFileReader reader, SpaceKey key) {
         }
         EncryptedDownload content = new EncryptedDownload(key, stored.size(),
                 (from, to, sink) -> reader.readStored(path, stored, from, to, sink));
-        return new DriveFile(document.with("Size", content.size()), Optional.of(content));
+        return new DriveFile(document.with("Size", content.size()), Optional.of(content), stored.info());
     }
 
     /**

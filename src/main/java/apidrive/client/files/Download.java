@@ -20,7 +20,7 @@ import apidrive.client.http.StreamedBody;
 
 /**
  * Downloads a file from the drive. Writes to a partial file next to the target, and renames it once all bytes have
- * arrived and match their SHA-256. An interrupted download resumes from the partial file.
+ * arrived and match their hash. An interrupted download resumes from the partial file.
  */
 public final class Download {
     private static final int TAG_DIGITS = 16;  // SHA-256 digits in a partial file's name; 64 bits do not collide
@@ -37,9 +37,9 @@ public final class Download {
         this.reader = reader;
     }
 
-    /** Returns the file that collects the bytes with this hexadecimal digest, until they replace the target. */
-    public static Path partialFile(Path target, String sha256) {
-        String tag = FileDigest.ofText(sha256 + target.getFileName()).substring(0, TAG_DIGITS);
+    /** Returns the file that collects the bytes with this hash, until they replace the target. */
+    public static Path partialFile(Path target, String hash) {
+        String tag = FileDigest.ofText(hash + target.getFileName()).substring(0, TAG_DIGITS);
         return target.resolveSibling("apidrive-" + tag + ".part");
     }
 
@@ -72,7 +72,8 @@ public final class Download {
             progress.advance(file.size());
             return Optional.empty();
         }
-        Path part = partialFile(target, file.sha256());
+        FileHash hash = file.hash();
+        Path part = partialFile(target, hash.tag());
         try (FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
                 LinkOption.NOFOLLOW_LINKS)) {
             long present = channel.size() > file.size() ? 0 : channel.size();
@@ -80,7 +81,7 @@ public final class Download {
             progress.advance(present);
             source.read(present, bytes -> write(bytes, channel, progress));
         }
-        if (!FileDigest.of(part).equals(file.sha256())) {
+        if (!hash.matches(part)) {
             Files.delete(part);
             throw new CommandFailure(ExitCode.INCOMPLETE, "the bytes that arrived are damaged and were deleted; "
                     + "run the same command again");

@@ -26,7 +26,7 @@ final class DriveCopy {
     /** Copies a file. Returns false if the {@code existing} file at the target already has the same bytes. */
     boolean copyFile(DrivePath source, DriveFile file, DrivePath target, Optional<DriveFile> existing,
             Progress progress) throws InterruptedException {
-        if (existing.filter(other -> !other.isFolder() && other.storedSha256().equals(file.storedSha256()))
+        if (existing.filter(other -> !other.isFolder() && other.storedTag().equals(file.storedTag()))
                 .isPresent()) {
             files.touch(target, existing.get(), file.metadata().without(existing.get().metadata()), progress);
             return false;

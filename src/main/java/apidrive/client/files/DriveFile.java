@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-import apidrive.client.chunks.FileDigest;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
 import apidrive.client.crypto.EncryptedDownload;
-import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 
 /**
@@ -20,9 +22,20 @@ import apidrive.common.wire.Document;
  *
  * @param encrypted the content of a file in an encrypted space; the document then has the plain name and size
  */
-public record DriveFile(Document document, Optional<EncryptedDownload> encrypted) {
+public record DriveFile(Document document, Optional<EncryptedDownload> encrypted, Info info) {
+    private static final Pattern TAG = Pattern.compile("[0-9a-f]{64}(-\\d{1,5})?");
+
+    /** Asks the server for the file's {@code ?info}. Throws a {@link CommandFailure}. */
+    interface Info {
+        Document get() throws InterruptedException;
+    }
+    /** Describes a folder. */
     DriveFile(Document document) {
-        this(document, Optional.empty());
+        this(document, () -> document);
+    }
+
+    DriveFile(Document document, Info info) {
+        this(document, Optional.empty(), info);
     }
 
     /** The path relative to the listed folder, without a trailing slash. */
@@ -51,7 +64,7 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
 
     /** Whether this is a file with the same bytes as the local one. */
     public boolean hasBytesOf(Path local) throws IOException, InterruptedException {
-        return !isFolder() && Files.size(local) == size() && FileDigest.of(local).equals(sha256());
+        return !isFolder() && Files.size(local) == size() && hash().matches(local);
     }
 
     /** Returns a note for the user if the file has a Content-Encoding, which downloads do not decode. */
@@ -71,18 +84,32 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
 
     /** The headers that make a request fail if the file has other bytes by now. */
     public Map<String, String> ifUnchanged() {
-        return Map.of("If-Match", '"' + storedSha256() + '"');
+        return Map.of("If-Match", '"' + storedTag() + '"');
     }
 
-    /** The digest of a file's plain bytes in lower-case hexadecimal digits. An encrypted file needs a request. */
-    public String sha256() throws IOException, InterruptedException {
-        return encrypted.isPresent() ? encrypted.get().sha256() : storedSha256();
+    /** The hash of a file's plain bytes. Needs a request if the file is encrypted or was uploaded in parts. */
+    public FileHash hash() throws IOException, InterruptedException {
+        if (encrypted.isPresent()) {
+            return new FileHash(encrypted.get().sha256(), List.of());
+        }
+        return new FileHash(storedTag(), storedTag().contains("-") ? partSizes() : List.of());
     }
 
-    /** The digest of the bytes that the server has. Throws MALFORMED. */
-    String storedSha256() {
-        return document.text("ETag").flatMap(tag -> Digest.parse(tag.replace("\"", ""))).map(Digest::toString)
-                .orElseThrow(() -> MALFORMED.because("the server gives no SHA-256 of '"
+    private List<Long> partSizes() throws InterruptedException {
+        Document current = info.get();
+        if (!current.text("ETag").equals(document.text("ETag"))) {
+            throw new CommandFailure(ExitCode.INCOMPLETE, Table.printable(name()) + " was changed meanwhile; "
+                    + "run the same command again");
+        }
+        List<?> sizes = current.get("PartSizes", List.class).orElse(List.of());
+        return sizes.stream().filter(Number.class::isInstance).map(size -> Math.max(0, ((Number) size).longValue()))
+                .toList();
+    }
+
+    /** The SHA-256 or composite hash of the bytes that the server has. Throws MALFORMED. */
+    String storedTag() {
+        return document.text("ETag").map(tag -> tag.replace("\"", "")).filter(TAG.asMatchPredicate())
+                .orElseThrow(() -> MALFORMED.because("the server gives no hash of '"
                         + Table.printable(name()) + "'"));
     }
 }

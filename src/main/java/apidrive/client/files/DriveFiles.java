@@ -99,7 +99,7 @@ public final class DriveFiles {
         if (!path.isFolder()) {
             ServerResponse answer = await(head(path));
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
-                DriveFile stored = file(path.name(), requireSuccess(path, answer));
+                DriveFile stored = file(path.name(), requireSuccess(path, answer), () -> info(path));
                 return Optional.of(decryption(path).map(one -> one.file(path, path.name(), stored)).orElse(stored));
             }
         }
@@ -135,7 +135,8 @@ public final class DriveFiles {
             if (page.get("Entries", List.class).isEmpty()) {
                 throw new CommandFailure(ExitCode.FAILED, server + " did not answer with a listing of " + folder);
             }
-            ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
+            ServerResponse.documents(page, "Entries").forEach(entry -> entries.accept(
+                    new DriveFile(entry, () -> info(folder.child(entry.text("Name").orElse(""))))));
             after = page.text("Next");
         }
     }
@@ -358,7 +359,7 @@ public final class DriveFiles {
     }
 
     private Outcome copied(DriveFile source, DrivePath to) throws InterruptedException {
-        return find(to).filter(copy -> !copy.isFolder() && copy.storedSha256().equals(source.storedSha256()))
+        return find(to).filter(copy -> !copy.isFolder() && copy.storedTag().equals(source.storedTag()))
                 .isPresent() ? Outcome.DONE : Outcome.REPEAT;
     }
 
@@ -386,6 +387,10 @@ public final class DriveFiles {
         URI url = url(path, query);
         return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(extra),
                 MAX_ANSWER_BYTES), confirmed(path, check)).send();
+    }
+
+    private Document info(DrivePath file) throws InterruptedException {
+        return requireSuccess(file, get(file, "?info")).document();
     }
 
     private ServerResponse get(DrivePath path, String query) throws InterruptedException {
@@ -426,7 +431,7 @@ public final class DriveFiles {
     }
 
     /** Describes a file by the answer to a HEAD request. */
-    static DriveFile file(String name, ServerResponse head) {
+    static DriveFile file(String name, ServerResponse head, DriveFile.Info info) {
         Optional<String> stored = head.headers().firstValue("Last-Modified")
                 .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
         return new DriveFile(new Document().with("Name", name).with("Kind", "file")
@@ -436,6 +441,6 @@ public final class DriveFiles {
                 .with("ModifiedAt", head.headers().firstValue(FileMetadata.MODIFIED_AT).orElse(null))
                 .with("StoredAt", stored.orElse(null))
                 .with("IsExecutable", head.headers().allValues(FileMetadata.EXECUTABLE).contains("true"))
-                .with("ETag", head.headers().firstValue("ETag").orElse(null)));
+                .with("ETag", head.headers().firstValue("ETag").orElse(null)), info);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -29,12 +30,15 @@ import apidrive.client.http.RetryPolicy;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.StreamedBody;
 import apidrive.common.wire.Disposition;
+import apidrive.common.wire.Document;
 
 /**
  * Downloads the file behind a link. Asks for the bytes in order, because a shared link with a download limit may end
  * when it has sent the last one.
  */
 public final class LinkDownload {
+    private static final int MAX_INFO_BYTES = 1 << 20;  // room for the sizes of 10,000 parts
+
     private final Http http;
     private final Link link;
     private final TransferOptions transfer;
@@ -63,7 +67,7 @@ public final class LinkDownload {
 
     /** Returns false if the target has these bytes already. Replaces other bytes only if {@code force} is set. */
     public boolean saveAs(Path target, boolean force) throws IOException, InterruptedException {
-        DriveFile file = DriveFiles.file(name(), head);
+        DriveFile file = DriveFiles.file(name(), head, this::info);
         boolean hasDigest = head.headers().firstValue("ETag").isPresent();
         if (!force && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             if (hasDigest && file.hasBytesOf(target)) {
@@ -86,11 +90,11 @@ public final class LinkDownload {
     }
 
     private void lookUp(Supplier<String> password) throws InterruptedException {
-        head = sendHead();
+        head = send("HEAD", link.url());
         if (head.isUnauthorized() && link.isShared()) {
             byte[] credentials = (":" + password.get()).getBytes(UTF_8);
             headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
-            head = sendHead();
+            head = send("HEAD", link.url());
         }
         if (!head.isSuccess()) {
             throw new CommandFailure(ExitCode.FAILED, switch (head.status()) {
@@ -103,9 +107,17 @@ public final class LinkDownload {
         }
     }
 
-    private ServerResponse sendHead() throws InterruptedException {
+    private Document info() throws InterruptedException {
+        ServerResponse answer = send("GET", URI.create(link.url() + "&info"));
+        if (!answer.isSuccess()) {
+            throw new CommandFailure(ExitCode.FAILED, link.server() + ": " + answer.describe());
+        }
+        return answer.document();
+    }
+
+    private ServerResponse send(String method, URI url) throws InterruptedException {
         try {
-            return http.exchange("HEAD", link.url(), BodyPublishers.noBody(), headers, 0).get();
+            return http.exchange(method, url, BodyPublishers.noBody(), headers, MAX_INFO_BYTES).get();
         } catch (ExecutionException e) {
             throw new CommandFailure(ExitCode.INCOMPLETE, RequestFailure.of(e.getCause()).messageFor(link.server()));
         }

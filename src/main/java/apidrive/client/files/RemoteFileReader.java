@@ -57,7 +57,7 @@ public final class RemoteFileReader {
         while (next < end) {
             long length = Math.min(PART_BYTES, end - next);
             StreamedBody body = new StreamedBody(length, sink);
-            RequestFailure failure = readRange(path, file.storedSha256(), next, length, body);
+            RequestFailure failure = readRange(path, file.storedTag(), next, length, body);
             long written = body.finish();
             next += written;
             if (written > 0) {
@@ -70,13 +70,13 @@ public final class RemoteFileReader {
     }
 
     /**
-     * Requests one range of the version with this digest, and returns the failure to report if too few bytes arrived.
+     * Requests one range of the version with this hash, and returns the failure to report if too few bytes arrived.
      * {@code If-Match} is for the server, {@code If-Range} for caches, which may ignore {@code If-Match} (RFC 9110
      * §13.1.1).
      */
-    private RequestFailure readRange(DrivePath path, String sha256, long from, long length, StreamedBody body)
+    private RequestFailure readRange(DrivePath path, String hash, long from, long length, StreamedBody body)
             throws InterruptedException {
-        String tag = '"' + sha256 + '"';
+        String tag = '"' + hash + '"';
         Map<String, String> headers = Map.of("Range", "bytes=" + from + "-" + (from + length - 1), "If-Match", tag,
                 "If-Range", tag);
         try {

@@ -6,24 +6,53 @@ import java.util.Locale;
 import java.util.Optional;
 
 import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
 
-/** The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. */
-public record ObjectDigests(String sha1, String sha256, String sha512) {
+/**
+ * The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. Public bytes have SHA-1, SHA-256 and
+ * SHA-512, by which clients find them. A private file has only its SHA-256, or only a composite hash if it was
+ * uploaded in parts. Ciphertext has none.
+ *
+ * @param composite the SHA-256 of the SHA-256s of N parts, followed by {@code -N}
+ */
+public record ObjectDigests(Optional<String> sha1, Optional<String> sha256, Optional<String> sha512,
+        Optional<String> composite) {
+
     public static final int SHA1_BYTES = 20;
     public static final int SHA256_BYTES = 32;
     public static final int SHA512_BYTES = 64;
+    public static final ObjectDigests NONE =
+            new ObjectDigests(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     /** The combined length of the three digests. */
     static final int BYTES = SHA1_BYTES + SHA256_BYTES + SHA512_BYTES;
 
     public ObjectDigests {
-        require(sha1, SHA1_BYTES);
-        require(sha256, SHA256_BYTES);
-        require(sha512, SHA512_BYTES);
+        sha1.ifPresent(hex -> require(hex, SHA1_BYTES));
+        sha256.ifPresent(hex -> require(hex, SHA256_BYTES));
+        sha512.ifPresent(hex -> require(hex, SHA512_BYTES));
     }
 
+    /** The digests of public bytes. */
+    public ObjectDigests(String sha1, String sha256, String sha512) {
+        this(Optional.of(sha1), Optional.of(sha256), Optional.of(sha512), Optional.empty());
+    }
+
+    /** The digests of public bytes. */
     public static ObjectDigests of(byte[] sha1, byte[] sha256, byte[] sha512) {
         HexFormat hex = HexFormat.of();
         return new ObjectDigests(hex.formatHex(sha1), hex.formatHex(sha256), hex.formatHex(sha512));
+    }
+
+    /** The digests of a private file. */
+    public static ObjectDigests ofSha256(byte[] sha256) {
+        return new ObjectDigests(Optional.empty(), Optional.of(HexFormat.of().formatHex(sha256)), Optional.empty(),
+                Optional.empty());
+    }
+
+    /** The digests of a file that was uploaded in parts; {@code hash} is the SHA-256 of the parts' SHA-256s. */
+    public static ObjectDigests ofParts(byte[] hash, int parts) {
+        return new ObjectDigests(Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.of(HexFormat.of().formatHex(hash) + "-" + parts));
     }
 
     /** Hashes a whole object. */
@@ -38,13 +67,21 @@ public record ObjectDigests(String sha1, String sha256, String sha512) {
                 ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
-    static ObjectDigests read(ByteBuffer from) {
-        return of(next(from, SHA1_BYTES), next(from, SHA256_BYTES), next(from, SHA512_BYTES));
+    /** Adds the members Sha1, Sha256 and Sha512, each null if it is unknown. Returns the document. */
+    public Document addTo(Document document) {
+        return document.with("Sha1", sha1.orElse(null)).with("Sha256", sha256.orElse(null))
+                .with("Sha512", sha512.orElse(null));
     }
 
-    void write(ByteBuffer into) {
-        HexFormat hex = HexFormat.of();
-        into.put(hex.parseHex(sha1)).put(hex.parseHex(sha256)).put(hex.parseHex(sha512));
+    /** Returns SHA-1, SHA-256 and SHA-512, one after the other; zeros for {@link #NONE}. */
+    public byte[] bytes() {
+        return equals(NONE) ? new byte[BYTES]
+                : HexFormat.of().parseHex(sha1.orElseThrow() + sha256.orElseThrow() + sha512.orElseThrow());
+    }
+
+    /** Reads the digests of public bytes in the form of {@link #bytes}. */
+    static ObjectDigests read(ByteBuffer from) {
+        return of(next(from, SHA1_BYTES), next(from, SHA256_BYTES), next(from, SHA512_BYTES));
     }
 
     private static byte[] next(ByteBuffer from, int length) {

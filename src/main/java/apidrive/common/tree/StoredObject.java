@@ -19,6 +19,14 @@ public record StoredObject(Digest root, long size, ObjectDigests digests, Label 
         return new StoredObject(root, size, digests, label, hash);
     }
 
+    /**
+     * A text that differs for different bytes, for entity tags: the SHA-256, or else the composite hash. Ciphertext
+     * has neither, and gets its id.
+     */
+    public String tag() {
+        return digests.sha256().or(digests::composite).orElseGet(() -> id().toString());
+    }
+
     /** The id with which clients request the object. */
     public ChunkId id() {
         return ChunkId.of(root);

@@ -51,8 +51,7 @@ public final class TreeNode {
     /** Encodes a root, whose level follows from {@code bytes}; {@code children} are concatenated SHA-256s. */
     static byte[] encodeRoot(TreeShape shape, long bytes, ObjectDigests digests, byte[] children) {
         ByteBuffer node = withHeader(ROOT_HEADER_BYTES, true, shape.rootLevel(bytes), bytes, children);
-        digests.write(node);
-        return node.put(children).array();
+        return node.put(digests.bytes()).put(children).array();
     }
 
     /** Encodes an inner node. */

@@ -15,6 +15,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
+import apidrive.directory.PartSizes;
 
 /** The folders of one space, and the current versions of its files, without the trash. */
 public final class SpaceTree {
@@ -91,6 +92,11 @@ public final class SpaceTree {
     public Iterable<Child> children(long folder) {
         return () -> Page.<Child>stream(last ->
                 page(last.isEmpty() ? FIRST_PAGE : NEXT_PAGE, folder, last.map(Child::key).orElse(""))).iterator();
+    }
+
+    /** Returns the {@link PartSizes} of a version. */
+    public List<Long> partSizes(FileVersion version) {
+        return PartSizes.of(database, version);
     }
 
     /** Returns the pin of the object with this root, which is the content itself or one of its parts. */

@@ -26,10 +26,10 @@ final class SharedContents {
                 ON CONFLICT DO NOTHING
             RETURNING content, size""";
     private static final String COPY_PARTS = """
-            INSERT INTO directory.part (space, pin, content, number, root, size, aes_key, deflated, md5, checksum,
-                                       stored_at)
+            INSERT INTO directory.part (space, pin, content, number, root, size, aes_key, deflated, md5, sha256,
+                                       checksum, stored_at)
             SELECT ?, found.* FROM unnest(?::uuid[]) AS given (list), LATERAL (
-                   SELECT pin, content, number, root, size, aes_key, deflated, md5, checksum, stored_at
+                   SELECT pin, content, number, root, size, aes_key, deflated, md5, sha256, checksum, stored_at
                      FROM directory.part WHERE space = ? AND content = list FOR SHARE) AS found""";
     /** Chunks keep the number of copies that they were written with, and the status of the space must know it. */
     private static final String NOTE_COPIES = """

@@ -117,7 +117,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
                        was.version <> now_version AND (
                            SELECT count(DISTINCT (media_type, headers, metadata, executable,
                                                   COALESCE(mtime, extract(epoch FROM stored_at)::numeric),
-                                                  (SELECT sha256 FROM directory.content
+                                                  (SELECT (sha256, multipart_tag) FROM directory.content
                                                     WHERE space = version.space AND content = version.content))) > 1
                              FROM directory.version
                             WHERE space = given.space AND entry = located.entry

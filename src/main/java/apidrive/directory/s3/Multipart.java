@@ -40,8 +40,8 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
     }
 
     /** A stored part, with its MD5 in hexadecimal digits and its checksums by the names of their algorithms. */
-    public record Part(int number, UUID pin, PartList.Part object, String md5, Map<String, String> checksum,
-            Instant storedAt) {
+    public record Part(int number, UUID pin, PartList.Part object, String md5, Digest sha256,
+            Map<String, String> checksum, Instant storedAt) {
         public long size() {
             return object.size();
         }

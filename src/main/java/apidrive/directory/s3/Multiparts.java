@@ -14,6 +14,7 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
+import apidrive.common.wire.Digest;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
@@ -42,6 +43,11 @@ public final class Multiparts {
 
     /** An upload and its parts in order, read at one moment. A complete upload has no parts. */
     public record WithParts(Multipart upload, List<Multipart.Part> parts) {
+
+        /** The bytes of these parts. */
+        public long size() {
+            return parts.stream().mapToLong(Multipart.Part::size).sum();
+        }
     }
 
     private final Directory directory;
@@ -120,9 +126,10 @@ public final class Multiparts {
             Map<String, String> checksum) {
         PrivateContent content = bytes.encrypted().orElseThrow();
         PartList.Part object = new PartList.Part(bytes.object().root(), bytes.object().size(), content.encoding());
+        Digest sha256 = bytes.object().digests().sha256().flatMap(Digest::parse).orElseThrow();
         return directory.change(Action.UPLOAD, upload.key().path(), caller, change -> {
-            Multipart.Part part =
-                    new Multipart.Part(number, bytes.content(), object, content.md5(), checksum, change.now());
+            Multipart.Part part = new Multipart.Part(number, bytes.content(), object, content.entityTag(), sha256,
+                    checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
             return part;
         });

@@ -23,7 +23,8 @@ import apidrive.object.PartList;
 /** Reads and changes rows of {@code part}. The calling method owns the transaction, and locks the upload to write. */
 final class PartRows {
     private static final String SELECT = """
-            SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex') AS md5, checksum::text, stored_at
+            SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex') AS md5, sha256, checksum::text,
+                   stored_at
               FROM directory.part WHERE space = ? AND %s""";
     private static final String OF_UPLOAD = SELECT.formatted("upload = ? AND number > ? ORDER BY number LIMIT ?");
     private static final String OF_CONTENT = SELECT.formatted("content = ? ORDER BY number");
@@ -31,8 +32,8 @@ final class PartRows {
             "SELECT sum(size) FROM directory.part WHERE space = ? AND upload = ? AND number <> ?";
     private static final String INSERT = """
             INSERT INTO directory.part
-                   (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, payer, pin)
-            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, ?, directory.claim_pin(given.pin)
+                   (space, upload, number, root, size, aes_key, deflated, md5, sha256, checksum, stored_at, payer, pin)
+            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?, ?::jsonb, ?, ?, directory.claim_pin(given.pin)
               FROM (SELECT ?::uuid) AS given (pin)
              WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = given.pin)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = given.pin)""";
@@ -67,7 +68,8 @@ final class PartRows {
         PartList.Part object = part.object();
         int rows = Sql.run(connection, INSERT, upload.space(), upload.id(), part.number(), object.root().bytes(),
                 object.size(), object.encoding().key().bytes(), object.encoding().isCompressed(), part.md5(),
-                FileRows.json(part.checksum()), part.storedAt(), change.caller().owner().id(), part.pin());
+                part.sha256().bytes(), FileRows.json(part.checksum()), part.storedAt(), change.caller().owner().id(),
+                part.pin());
         if (rows == 0) {
             throw FileRows.pinInUse();
         }
@@ -104,6 +106,7 @@ final class PartRows {
         PartList.Part object = new PartList.Part(Digest.ofBytes(row.getBytes("root")), row.getLong("size"),
                 new ContentEncoding(new ContentKey(row.getBytes("aes_key")), row.getBoolean("deflated")));
         return new Multipart.Part(row.getInt("number"), row.getObject("pin", UUID.class), object, row.getString("md5"),
-                FileRows.metadata(row.getString("checksum")), Instants.instant(row, "stored_at"));
+                Digest.ofBytes(row.getBytes("sha256")), FileRows.metadata(row.getString("checksum")),
+                Instants.instant(row, "stored_at"));
     }
 }

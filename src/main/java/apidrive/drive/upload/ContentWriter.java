@@ -107,7 +107,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     }
 
     private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {
-        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()), Optional.empty());
+        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()));
     }
 
     private <T> ObjectCommitter<T> committer(Destination<T> destination, Upload upload,

@@ -72,7 +72,7 @@ public final class ObjectResponder {
 
     /** The strong tag of an object's bytes, in its quotes. */
     public static String tag(StoredObject object) {
-        return '"' + object.digests().sha256() + '"';
+        return '"' + object.tag() + '"';
     }
 
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */

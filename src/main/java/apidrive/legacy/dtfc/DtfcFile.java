@@ -14,7 +14,7 @@ import apidrive.common.tree.StoredObject;
 record DtfcFile(String fileName, StoredObject object, Instant storedAt) {
     /** Returns the hash in lower-case hexadecimal digits. */
     String sha512() {
-        return object.digests().sha512();
+        return object.digests().sha512().orElseThrow();
     }
 
     /** Returns the media type for the file's extension or, if that is unknown, the one that the client gave. */

@@ -86,7 +86,7 @@ public final class DtfcFiles {
      */
     DtfcFile put(Drive drive, Upload upload) throws IOException {
         WrittenVersion written = drive.write(Destination.inPublic(SPACE, draft -> {
-            String sha512 = draft.object().digests().sha512();
+            String sha512 = draft.object().digests().sha512().orElseThrow();
             requireStorable(sha512);
             return drive.commit(path(sha512), draft, Precondition.NONE);
         }), upload);

@@ -75,12 +75,12 @@ public final class Blobs {
                 UploadRequest.withHeaders(Metadata.label(metadata), request), metadata, condition);
         Drive drive = drive(request);
         WrittenVersion written = drive.write(Destination.inPublic(SPACE, draft -> {
-            FilePath path = path(id.orElse(draft.object().digests().sha1()));
+            FilePath path = path(id.or(draft.object().digests()::sha1).orElseThrow());
             return metadata.isEmpty() ? commitKeepingMetadata(path, request, draft, draft)
                     : drive.commit(path, draft, ObjectResponder.precondition(request));
         }), upload);
         StoredObject object = written.version().object();
-        return new Stored(id.orElse(object.digests().sha1()), object.size());
+        return new Stored(id.or(object.digests()::sha1).orElseThrow(), object.size());
     }
 
     /**
@@ -90,7 +90,7 @@ public final class Blobs {
     Optional<Answer> get(String id, HttpServletRequest request) {
         Drive drive = drive(request);
         Optional<FileVersion> found = drive.find(path(id))
-                .filter(file -> !mustMatchSha1(id) || file.object().digests().sha1().equals(id));
+                .filter(file -> !mustMatchSha1(id) || file.object().digests().sha1().equals(Optional.of(id)));
         if (found.isPresent()) {
             FileVersion file = found.get();
             return Optional.of(responder.of(drive.open(file),

@@ -169,16 +169,16 @@ public final class ObjectWriter {
     }
 
     private void require(ObjectDigests digests, UploadPreconditions condition) {
-        Digest sha256 = Digest.parse(digests.sha256()).orElseThrow();
+        Digest sha256 = Digest.parse(digests.sha256().orElseThrow()).orElseThrow();
         if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
             throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not "
                     + condition.expected().get());
         }
-        condition.sha1().filter(expected -> !expected.equals(digests.sha1())).ifPresent(expected -> {
-            throw DIGEST_MISMATCH.because("these bytes have the SHA-1 " + digests.sha1() + ", not " + expected);
+        condition.sha1().filter(expected -> !digests.sha1().equals(Optional.of(expected))).ifPresent(expected -> {
+            throw DIGEST_MISMATCH.because("these bytes do not have the SHA-1 " + expected);
         });
-        condition.sha512().filter(expected -> !expected.equals(digests.sha512())).ifPresent(expected -> {
-            throw DIGEST_MISMATCH.because("these bytes have the SHA-512 " + digests.sha512() + ", not " + expected);
+        condition.sha512().filter(expected -> !digests.sha512().equals(Optional.of(expected))).ifPresent(expected -> {
+            throw DIGEST_MISMATCH.because("these bytes do not have the SHA-512 " + expected);
         });
         if (condition.onlyNew() || condition.noneMatch().contains(sha256)) {
             requireNew(sha256);

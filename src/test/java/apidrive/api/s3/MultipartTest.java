@@ -1,6 +1,5 @@
 package apidrive.api.s3;
 
-import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
@@ -16,9 +15,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -34,12 +30,9 @@ import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
 
 import apidrive.app.TestNetwork;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestClient;
-import apidrive.testing.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -160,9 +153,10 @@ class MultipartTest {
             assertThat(alice.with("Range", "bytes=" + from + "-" + (from + 9)).get(path).bytes())
                     .isEqualTo(Arrays.copyOfRange(DATA, from, from + 10));
         }
-        assertThat(alice.head(path).header("ETag")).contains(Digest.of(DATA).toString());
-        assertThat(alice.read("/api/filesystem/info?path=/" + large + "/file"))
-                .contains(HexFormat.of().formatHex(md5(DATA)));
+        assertThat(alice.head(path).header("ETag"))
+                .contains(HexFormat.of().formatHex(composite(bytes -> Digest.of(bytes).bytes())) + "-2");
+        assertThat(alice.read(path + "?info")).contains("\"Sha256\":null", "[" + SPLIT + ",");
+        assertThat(alice.read("/api/filesystem/info?path=/" + large + "/file")).contains("\"md5\":null");
         ZipInputStream zip = new ZipInputStream(
                 new ByteArrayInputStream(alice.get(FILES + "alice/" + large + "/?zip").bytes()));
         assertThat(zip.getNextEntry().getName()).endsWith("file");
@@ -298,33 +292,13 @@ class MultipartTest {
     }
 
     @Test
-    void a_slow_completion_reports_its_outcome_after_status_200() throws SQLException {
-        client.putBucketVersioning(r -> r.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
-        Sending upload = start().through(atPeer);
-        Sending damaged = start();
-        CompletedPart part = upload.part(1, SMALL);
-        damaged.part(1, SMALL);
-        TestDatabase database = s3.node().directory();
-        try (Connection blocker = database.superuser().getConnection()) {
-            blocker.setAutoCommit(false);
-            Sql.run(blocker, "LOCK directory.part");
-            FutureTask<CompleteMultipartUploadResponse> good = inThread(() -> upload.complete(part));
-            FutureTask<?> bad = inThread(() -> damaged.complete(request -> request.checksumCRC32("AAAAAA=="), part));
-            Awaitility.await().pollInterval(Duration.ofMillis(500))
-                    .until(() -> database.number("""
-                            SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
-                             WHERE datname = current_database() AND waitstart < now() - interval '%s'"""
-                            .formatted(SlowAnswer.MAX_SILENCE)) >= 2);
-            blocker.rollback();
+    void a_completion_combines_the_crcs_of_the_parts() {
+        Sending upload = start(bucket,
+                request -> request.checksumAlgorithm(ChecksumAlgorithm.CRC32).checksumType(ChecksumType.FULL_OBJECT));
 
-            assertThat(good).succeedsWithin(MAX_WAIT).satisfies(answer -> {
-                assertThat(answer.location()).isEqualTo(network.node(1).uri("/s3/" + bucket + "/file").toString());
-                assertThat(answer.sdkHttpResponse().firstMatchingHeader("Transfer-Encoding")).contains("chunked");
-                assertThat(answer.versionId()).isNotNull()
-                        .isEqualTo(client.headObject(r -> r.bucket(bucket).key("file")).versionId());
-            });
-            assertThatThrownBy(bad::get).hasMessageContaining("CRC32 is").hasMessageContaining("Status Code: 200");
-        }
+        assertThat(upload.complete(upload.part(1, Arrays.copyOf(DATA, SPLIT)),
+                upload.part(2, Arrays.copyOfRange(DATA, SPLIT, DATA.length))).checksumCRC32())
+                .isEqualTo(base64(crc32(DATA)));
     }
 
     private String file() {

@@ -384,7 +384,7 @@ class HistoryTest {
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
         StoredObject object = new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE);
         return new VersionDraft(directory.newPin(), object,
-                Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), Map.of());
+                Optional.of(new PrivateContent(encoding, "0".repeat(32))), Map.of());
     }
 
     private Caller person(String name) {

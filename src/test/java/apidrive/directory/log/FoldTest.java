@@ -35,7 +35,6 @@ import apidrive.directory.right.Caller;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.testing.TestDatabase;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -162,7 +161,7 @@ class FoldTest {
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
         directory.put(path(path), ada, Precondition.NONE, new VersionDraft(directory.newPin(),
                 new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE),
-                Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), Map.of()));
+                Optional.of(new PrivateContent(encoding, "0".repeat(32))), Map.of()));
     }
 
     private static FilePath path(String path) {

@@ -60,7 +60,7 @@ final class LogFixture {
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
         directory.put(path(path), owner, Precondition.NONE, new VersionDraft(directory.newPin(),
                 new StoredObject(Digest.of(new byte[0]), size, digests, Label.NONE),
-                Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), Map.of()));
+                Optional.of(new PrivateContent(encoding, "0".repeat(32))), Map.of()));
     }
 
     void move(String from, String to) {

@@ -45,7 +45,7 @@ class SharedPinsTest extends RowsOnly {
                 new Multipart.Settings(Label.NONE, Map.of(), Map.of(), Optional.empty(), false));
         List<Multipart.Part> parts = Stream.of(1, 2)
                 .map(number -> uploads.putPart(upload, ada, number, draft(10, Optional.empty()), Map.of())).toList();
-        uploads.complete(new Multiparts.WithParts(upload, parts), ada, draft(20, Optional.of("tag")), Map.of(), NONE);
+        uploads.complete(new Multiparts.WithParts(upload, parts), ada, draft(20, Optional.of("a-1")), Map.of(), NONE);
     }
 
     @Test

@@ -279,7 +279,7 @@ class MultipartsTest {
 
     private Optional<Multipart.Result> complete(Multipart upload, Multipart.Part... parts) {
         VersionDraft list =
-                draft(directory, Stream.of(parts).mapToLong(Multipart.Part::size).sum(), Optional.of("tag"));
+                draft(directory, Stream.of(parts).mapToLong(Multipart.Part::size).sum(), Optional.of("tag-1"));
         return uploads.complete(new Multiparts.WithParts(upload, List.of(parts)), CALLER, list, Map.of(),
                 Precondition.NONE);
     }
@@ -288,7 +288,8 @@ class MultipartsTest {
         ObjectDigests digests = new ObjectDigests("0".repeat(40), "0".repeat(64), "0".repeat(128));
         return new VersionDraft(directory.newPin(),
                 new StoredObject(Digest.of(new byte[1]), size, digests, Label.NONE),
-                Optional.of(new PrivateContent(new ContentEncoding(ContentKey.random(), false), "0".repeat(32), tag)),
+                Optional.of(new PrivateContent(new ContentEncoding(ContentKey.random(), false),
+                        tag.orElse("0".repeat(32)))),
                 Map.of());
     }
 

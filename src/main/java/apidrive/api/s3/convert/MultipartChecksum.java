@@ -13,18 +13,16 @@ import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.s3.Multipart;
 
-/** Computes the checksum of a multipart object from the stored parts, and compares it with the client's. */
+/** Computes the checksum of a multipart object from those of its parts, and compares it with the client's. */
 public final class MultipartChecksum {
     private final ChecksumAlgorithm algorithm;
     private final boolean isFull;
     private final Optional<String> expected;
-    private final MessageDigest checksum;
 
     private MultipartChecksum(ChecksumAlgorithm algorithm, boolean isFull, S3Request request) {
         this.algorithm = algorithm;
         this.isFull = isFull || algorithm == ChecksumAlgorithm.CRC64NVME;  // S3 has no composite CRC-64
         this.expected = request.header(algorithm.header());
-        this.checksum = algorithm.begin();
     }
 
     /** Returns the checksum that the client chose at the start, or else the one that it sends for the completion. */
@@ -37,7 +35,7 @@ public final class MultipartChecksum {
         }
         return all.stream().findFirst().map(algorithm -> {
             boolean isFull = chosen.isPresent() ? settings.isFullChecksum()
-                    : !request.header(algorithm.header()).orElseThrow().contains("-");
+                    : algorithm.isCrc() && !request.header(algorithm.header()).orElseThrow().contains("-");
             return new MultipartChecksum(algorithm, isFull, request);
         });
     }
@@ -58,24 +56,36 @@ public final class MultipartChecksum {
         return Base64.getEncoder().encodeToString(checksum.digest());
     }
 
-    /** Adds the next bytes of the object. */
-    public void update(byte[] block) {
-        if (isFull) {
-            checksum.update(block);
-        }
-    }
-
-    /** Returns the checksum by the name of its algorithm. Throws BadDigest if the client expects another. */
-    public Map<String, String> finish(List<Multipart.Part> parts) {
-        if (!isFull) {
-            parts.forEach(part ->
-                    checksum.update(algorithm.decode(part.checksum().getOrDefault(algorithm.name(), ""))));
-        }
-        String digest = text(checksum);
+    /**
+     * Returns the checksum by the name of its algorithm. Throws BadDigest if the client expects another, and
+     * InvalidRequest if a part lacks its checksum.
+     */
+    public Map<String, String> combine(List<Multipart.Part> parts) {
+        String digest = Base64.getEncoder().encodeToString(isFull ? ofAllBytes(parts) : ofChecksums(parts));
         String value = isFull ? digest : digest + "-" + parts.size();
         if (expected.filter(sent -> !sent.equals(value) && !sent.equals(digest)).isPresent()) {
             throw S3Error.BAD_DIGEST.because("The object's " + algorithm + " is " + value + ".");
         }
         return Map.of(algorithm.name(), value);
+    }
+
+    private byte[] ofAllBytes(List<Multipart.Part> parts) {
+        byte[] crc = algorithm.begin().digest();
+        for (Multipart.Part part : parts) {
+            crc = algorithm.concatenate(crc, checksum(part), part.size());
+        }
+        return crc;
+    }
+
+    private byte[] ofChecksums(List<Multipart.Part> parts) {
+        MessageDigest composite = algorithm.begin();
+        parts.forEach(part -> composite.update(checksum(part)));
+        return composite.digest();
+    }
+
+    private byte[] checksum(Multipart.Part part) {
+        return Optional.ofNullable(part.checksum().get(algorithm.name())).map(algorithm::decode)
+                .orElseThrow(() -> S3Error.INVALID_REQUEST.because("Part " + part.number() + " has no " + algorithm
+                        + ". Name the algorithm when you create the upload."));
     }
 }

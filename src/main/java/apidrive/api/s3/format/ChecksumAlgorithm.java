@@ -1,5 +1,6 @@
 package apidrive.api.s3.format;
 
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -15,7 +16,13 @@ import apidrive.common.wire.Digest;
 
 /** The algorithms of the {@code x-amz-checksum-} headers. Values are written in Base64. */
 public enum ChecksumAlgorithm {
-    CRC32, CRC32C, CRC64NVME, SHA1, SHA256;
+    CRC32(0xEDB88320L), CRC32C(0x82F63B78L), CRC64NVME(Crc64Nvme.POLYNOMIAL), SHA1(0), SHA256(0);
+
+    private final long polynomial;  // with its bits reversed; 0 for a hash that is no CRC
+
+    ChecksumAlgorithm(long polynomial) {
+        this.polynomial = polynomial;
+    }
 
     /** Returns the algorithm with this name in any case; empty if the node lacks it. */
     public static Optional<ChecksumAlgorithm> named(String name) {
@@ -59,6 +66,40 @@ public enum ChecksumAlgorithm {
         }
     }
 
+    public boolean isCrc() {
+        return polynomial != 0;
+    }
+
+    /** Returns the CRC of two sequences of bytes from the CRC of each, like {@code crc32_combine} of zlib. */
+    public byte[] concatenate(byte[] first, byte[] second, long secondBytes) {
+        long one = 1L << first.length * Byte.SIZE - 1;  // the polynomial 1
+        long shifted = new BigInteger(1, first).longValue();
+        long power = one >>> Byte.SIZE;  // x to the power of 8, 16, 32, ...
+        for (long rest = secondBytes; rest > 0; rest >>>= 1) {
+            if ((rest & 1) == 1) {
+                shifted = multiply(shifted, power, one);
+            }
+            power = multiply(power, power, one);
+        }
+        return lastBytes(shifted ^ new BigInteger(1, second).longValue(), first.length);
+    }
+
+    /** Multiplies two polynomials over GF(2), modulo that of the CRC. */
+    private long multiply(long left, long right, long one) {
+        long product = 0;
+        long term = right;
+        for (long bit = one; bit != 0; bit >>>= 1) {
+            product ^= (left & bit) == 0 ? 0 : term;
+            term = term >>> 1 ^ (term & 1) * polynomial;
+        }
+        return product;
+    }
+
+    private static byte[] lastBytes(long value, int count) {
+        return Arrays.copyOfRange(ByteBuffer.allocate(Long.BYTES).putLong(value).array(), Long.BYTES - count,
+                Long.BYTES);
+    }
+
     /** A CRC whose digest is its value, with the most significant byte first. */
     private static final class CrcDigest extends MessageDigest {
         private final Checksum crc;
@@ -82,9 +123,9 @@ public enum ChecksumAlgorithm {
 
         @Override
         protected byte[] engineDigest() {
-            byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(crc.getValue()).array();
+            byte[] value = lastBytes(crc.getValue(), bytes);
             crc.reset();
-            return Arrays.copyOfRange(value, Long.BYTES - bytes, Long.BYTES);
+            return value;
         }
 
         @Override

@@ -6,7 +6,7 @@ import java.util.zip.Checksum;
 
 /** CRC-64/NVME (NVM Command Set Specification, "64b CRC"), which the JDK lacks. Reads eight bytes in each step. */
 final class Crc64Nvme implements Checksum {
-    private static final long POLYNOMIAL = 0x9A6C9329AC4BC9B5L;  // with its bits reversed
+    static final long POLYNOMIAL = 0x9A6C9329AC4BC9B5L;  // with its bits reversed
     /** {@code TABLES[n][b]} is the remainder of the byte {@code b}, followed by {@code n} zero bytes. */
     private static final long[][] TABLES = tables();
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
+import apidrive.client.files.FileHash;
 import apidrive.client.files.FileMetadata;
 
 /** Compares one file of the source with that of the target, and copies what differs. Thread-safe. */
@@ -15,7 +16,7 @@ record FileSync<S, T>(SyncDirection<S, T> direction, SyncState state) {
 
     /** Returns what {@link #run} would do. */
     Action plan(String path, S file, Optional<T> existing) throws IOException, InterruptedException {
-        Action action = existing.isEmpty() ? Action.ADD : compare(path, direction.sourceDigest(file), existing.get());
+        Action action = compare(path, direction.sourceBytes(file), targetBytes(existing));
         if (action != Action.NONE) {
             return action;
         }
@@ -26,8 +27,10 @@ record FileSync<S, T>(SyncDirection<S, T> direction, SyncState state) {
     /** Syncs a file; returns false if the target has its bytes already. */
     boolean run(String path, S file, Optional<T> existing, Progress progress)
             throws IOException, InterruptedException {
-        String digest = direction.sourceDigest(file);
-        Action action = existing.isEmpty() ? Action.ADD : compare(path, digest, existing.get());
+        Fingerprint source = direction.sourceBytes(file);
+        Optional<Fingerprint> target = targetBytes(existing);
+        Action action = compare(path, source, target);
+        FileHash hash = action == Action.NONE ? hashOnDrive(source, target.orElseThrow()) : source.hash();
         MetadataChange change = metadataChange(path, file, action);
         Optional<FileMetadata> result;
         if (action == Action.NONE) {
@@ -35,11 +38,11 @@ record FileSync<S, T>(SyncDirection<S, T> direction, SyncState state) {
             result = direction.touch(path, existing.get(), missing, progress);
             progress.advance(direction.size(file));
         } else {
-            state.beginCopy(path, digest);
+            state.beginCopy(path, hash);
             Optional<T> replaceable = action == Action.REPLACE ? existing : Optional.empty();
             result = direction.copy(path, file, change.values(), replaceable, progress);
         }
-        state.put(path, digest);
+        state.put(path, hash);
         if (result.isPresent()) {
             state.putMetadata(path, change, result.get());
         }
@@ -55,21 +58,30 @@ record FileSync<S, T>(SyncDirection<S, T> direction, SyncState state) {
         };
     }
 
+    private Optional<Fingerprint> targetBytes(Optional<T> existing) throws IOException, InterruptedException {
+        return existing.isEmpty() ? Optional.empty() : direction.targetBytes(existing.get());
+    }
+
     /** Compares the bytes of both sides. Throws a {@link CommandFailure} if only the target changed. */
-    private Action compare(String path, String sourceDigest, T existing) throws IOException, InterruptedException {
-        Optional<String> targetDigest = direction.targetDigest(existing);
-        if (targetDigest.isEmpty()) {
+    private Action compare(String path, Fingerprint source, Optional<Fingerprint> existing) throws IOException {
+        if (existing.isEmpty()) {
             return Action.ADD;
         }
-        if (targetDigest.get().equals(sourceDigest)) {
+        Fingerprint target = existing.get();
+        FileHash onDrive = hashOnDrive(source, target);
+        if (source.matches(onDrive) && target.matches(onDrive)) {
             return Action.NONE;
         }
-        state.recoverSource(path, sourceDigest);
-        state.recoverTarget(path, targetDigest.get());
-        if (state.wasSynced(path, sourceDigest)) {
+        state.recoverSource(path, source);
+        state.recoverTarget(path, target);
+        if (state.wasSynced(path, source)) {
             throw changedInTarget();
         }
-        return state.wasSynced(path, targetDigest.get()) ? Action.REPLACE : Action.CONFLICT;
+        return state.wasSynced(path, target) ? Action.REPLACE : Action.CONFLICT;
+    }
+
+    private static FileHash hashOnDrive(Fingerprint source, Fingerprint target) throws IOException {
+        return source instanceof Fingerprint.Remote ? source.hash() : target.hash();
     }
 
     static CommandFailure changedInTarget() {

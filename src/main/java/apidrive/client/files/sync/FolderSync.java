@@ -94,7 +94,7 @@ final class FolderSync<S, T> {
                 report.attempt(inSource(path), () ->
                         addFile(path, source.get(path), Optional.ofNullable(target.get(path))));
             } else {
-                state.put(path, SyncState.FOLDER);
+                state.putFolder(path);
                 if (LocalFile.isEmptyFolder(source, path) && !target.containsKey(path)) {
                     addFolder(path, source.get(path));
                 }
@@ -160,13 +160,16 @@ final class FolderSync<S, T> {
         if (!direction.isDeletable(path, existing)) {
             return;
         }
-        Optional<String> digest = path.endsWith("/") ? Optional.of(SyncState.FOLDER)
-                : direction.targetDigest(existing);
-        if (digest.isEmpty()) {
-            return;
+        boolean wasSynced = state.wasFolderSynced(path);
+        if (isFile(path)) {
+            Optional<Fingerprint> bytes = direction.targetBytes(existing);
+            if (bytes.isEmpty()) {
+                return;
+            }
+            state.recoverTarget(path, bytes.get());
+            wasSynced = state.wasSynced(path, bytes.get());
         }
-        state.recoverTarget(path, digest.get());
-        if (!state.wasSynced(path, digest.get())) {
+        if (!wasSynced) {
             throw FileSync.changedInTarget();
         }
         if (request.isDryRun()) {

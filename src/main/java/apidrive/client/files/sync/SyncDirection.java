@@ -30,11 +30,11 @@ interface SyncDirection<S, T> {
     /** Returns the {@link SyncState#path} of the two folders. */
     Path statePath() throws IOException;
 
-    /** Returns the SHA-256 of a file of the source. */
-    String sourceDigest(S file) throws IOException, InterruptedException;
+    /** Returns the fingerprint of a file of the source. */
+    Fingerprint sourceBytes(S file) throws IOException, InterruptedException;
 
-    /** Returns the SHA-256 of a file of the target; empty if it is gone or not a regular file. */
-    Optional<String> targetDigest(T existing) throws IOException, InterruptedException;
+    /** Returns the fingerprint of a file of the target; empty if it is gone or not a regular file. */
+    Optional<Fingerprint> targetBytes(T existing) throws IOException, InterruptedException;
 
     FileMetadata sourceMetadata(S file) throws IOException;
 

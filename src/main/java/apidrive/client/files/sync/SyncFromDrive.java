@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
@@ -91,14 +90,14 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     }
 
     @Override
-    public String sourceDigest(DriveFile file) throws IOException, InterruptedException {
-        return file.sha256();
+    public Fingerprint sourceBytes(DriveFile file) throws IOException, InterruptedException {
+        return new Fingerprint.Remote(file.hash());
     }
 
     @Override
-    public Optional<String> targetDigest(LocalFile existing) throws IOException {
+    public Optional<Fingerprint> targetBytes(LocalFile existing) {
         return Files.isRegularFile(existing.path(), LinkOption.NOFOLLOW_LINKS)
-                ? Optional.of(FileDigest.of(existing.path())) : Optional.empty();
+                ? Optional.of(new Fingerprint.Local(existing.path())) : Optional.empty();
     }
 
     @Override

@@ -11,17 +11,18 @@ import java.util.regex.Pattern;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
+import apidrive.client.files.FileHash;
 import apidrive.client.files.FileMetadata;
 
 /**
- * The SHA-256 of each file at its last successful sync between two folders. Both directions share this state.
+ * The {@link FileHash} of each file at its last successful sync between two folders. Both directions share this state.
  * Losing it loses no data: files that differ then count as conflicts. Thread-safe for different paths.
  *
- * <p>The key of a digest is the file's path. Other facts about a file have the key {@code /FACT/PATH}.
+ * <p>The key of a hash is the file's path. Other facts about a file have the key {@code /FACT/PATH}.
  */
 final class SyncState {
-    /** Takes the place of the digest for a folder. */
-    static final String FOLDER = "folder";
+    /** Takes the place of the hash for a folder. */
+    private static final String FOLDER = "folder";
     private static final Pattern FACT = Pattern.compile("^/[^/]+/");
     /** What a file counts as before its first sync, which therefore may set an executable bit but clears none. */
     private static final FileMetadata NEVER_SYNCED = new FileMetadata(Optional.empty(), Optional.of(false));
@@ -50,32 +51,36 @@ final class SyncState {
         return file.get(path).or(() -> file.get(copyKey(target, path))).isPresent();
     }
 
-    boolean wasSynced(String path, String digest) {
-        return has(path, digest);
+    boolean wasSynced(String path, Fingerprint bytes) throws IOException {
+        return findMatching(path, bytes).isPresent();
+    }
+
+    boolean wasFolderSynced(String path) {
+        return file.get(path).filter(FOLDER::equals).isPresent();
+    }
+
+    void putFolder(String path) throws IOException {
+        file.put(path, FOLDER);
     }
 
     /** Records a copy before it begins, because the process may end between the copy and {@link #put}. */
-    void beginCopy(String path, String digest) throws IOException {
-        file.put(copyKey(target, path), digest);
+    void beginCopy(String path, FileHash hash) throws IOException {
+        file.put(copyKey(target, path), hash.text());
     }
 
-    /** Records the source's file as synced if its digest shows that an interrupted copy to it has succeeded. */
-    void recoverSource(String path, String digest) throws IOException {
-        if (has(copyKey(source, path), digest)) {
-            put(path, digest);
-        }
+    /** Records the source's file as synced if its hash shows that an interrupted copy to it has succeeded. */
+    void recoverSource(String path, Fingerprint bytes) throws IOException {
+        recover(source, path, bytes);
     }
 
-    /** Records the target's file as synced if its digest shows that an interrupted copy to it has succeeded. */
-    void recoverTarget(String path, String digest) throws IOException {
-        if (has(copyKey(target, path), digest)) {
-            put(path, digest);
-        }
+    /** Records the target's file as synced if its hash shows that an interrupted copy to it has succeeded. */
+    void recoverTarget(String path, Fingerprint bytes) throws IOException {
+        recover(target, path, bytes);
     }
 
     /** Records that both sides have had these bytes. */
-    void put(String path, String digest) throws IOException {
-        file.put(path, digest);
+    void put(String path, FileHash hash) throws IOException {
+        file.put(path, hash.text());
         file.remove(copyKey(source, path));
         file.remove(copyKey(target, path));
     }
@@ -128,8 +133,16 @@ final class SyncState {
         }
     }
 
-    private boolean has(String key, String value) {
-        return file.get(key).filter(value::equals).isPresent();
+    private void recover(Side side, String path, Fingerprint bytes) throws IOException {
+        Optional<FileHash> copied = findMatching(copyKey(side, path), bytes);
+        if (copied.isPresent()) {
+            put(path, copied.get());
+        }
+    }
+
+    private Optional<FileHash> findMatching(String key, Fingerprint bytes) throws IOException {
+        Optional<FileHash> hash = file.get(key).map(FileHash::parse);
+        return hash.isPresent() && bytes.matches(hash.get()) ? hash : Optional.empty();
     }
 
     private static String copyKey(Side to, String path) {

@@ -8,7 +8,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
@@ -64,13 +63,13 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
     }
 
     @Override
-    public String sourceDigest(LocalFile file) throws IOException {
-        return FileDigest.of(file.path());
+    public Fingerprint sourceBytes(LocalFile file) {
+        return new Fingerprint.Local(file.path());
     }
 
     @Override
-    public Optional<String> targetDigest(DriveFile existing) throws IOException, InterruptedException {
-        return Optional.of(existing.sha256());
+    public Optional<Fingerprint> targetBytes(DriveFile existing) throws IOException, InterruptedException {
+        return Optional.of(new Fingerprint.Remote(existing.hash()));
     }
 
     @Override

@@ -170,11 +170,8 @@ final class ReplicaEncoder {
 
     /** Leaves out the root, which is the digest of the chunk that follows. */
     private void object(StoredObject object) {
-        HexFormat hex = HexFormat.of();
         number(object.size());
-        bytes.writeBytes(hex.parseHex(object.digests().sha1()));
-        bytes.writeBytes(hex.parseHex(object.digests().sha256()));
-        bytes.writeBytes(hex.parseHex(object.digests().sha512()));
+        bytes.writeBytes(object.digests().bytes());
         text(object.label().mediaType());
         text(object.label().fileName().orElse(""));
         text(object.label().contentEncoding().orElse(""));

@@ -64,6 +64,6 @@ final class EntryDocuments {
     private static Document withContent(Document document, FileVersion version) {
         StoredObject object = version.object();
         return document.with("size", object.size()).with("md5", version.md5().orElse(null))
-                .with("sha1", object.digests().sha1()).with("mime", object.label().mediaType());
+                .with("sha1", object.digests().sha1().orElse(null)).with("mime", object.label().mediaType());
     }
 }

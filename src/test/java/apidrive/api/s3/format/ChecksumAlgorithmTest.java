@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -21,6 +22,9 @@ class ChecksumAlgorithmTest {
                 digest.update(bytes, 0, split);
                 digest.update(bytes, split, bytes.length - split);
                 assertThat(HexFormat.of().formatHex(digest.digest())).isEqualTo(expected);
+                assertThat(algorithm.concatenate(digest.digest(Arrays.copyOf(bytes, split)),
+                        digest.digest(Arrays.copyOfRange(bytes, split, bytes.length)), bytes.length - split))
+                        .isEqualTo(HexFormat.of().parseHex(expected));
             }
         });
     }
