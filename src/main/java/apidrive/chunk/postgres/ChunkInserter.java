@@ -1,5 +1,6 @@
 package apidrive.chunk.postgres;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -18,31 +19,35 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
 
-/** Inserts new chunks within a transaction: their metadata, their bytes, and hints for nodes that lack a copy. */
+/** Inserts new chunks within a transaction: their metadata, pins and bytes, and hints for nodes that lack a copy. */
 record ChunkInserter(Connection connection, Lease.Term term) {
-    private static final String INSERT = """
-            INSERT INTO apidrive.chunk
-                (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, stored_at)
-            SELECT id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, ?
-              FROM unnest(?, ?, ?, ?, ?, ?, ?, ?)
-                  AS fresh (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins)
-                ON CONFLICT (id) DO NOTHING
-            RETURNING id, size, apidrive.chunk_room(expiry_partition, size) AS room""";
     private static final String INSERT_HINTS = """
             INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
             SELECT hint.chunk, hint.node, ?, ? FROM unnest(?, ?) AS hint (chunk, node)""";
-    private static final String IGNORE_CONFLICTS = " ON CONFLICT DO NOTHING";
     /**
      * Three statements in one round trip, each with its own snapshot. The first takes the shared slot lock. The second
-     * inserts the chunks, and counts them in an unlocked row of slot_shard; if all rows are locked, nothing is counted
-     * and the shard is null. The third reads the room that is in use, and whether any of these chunks has a deferred
-     * delete pending. A generic plan is forced because planning takes as long as execution. OFFSET 0 forces an index
-     * lookup per chunk: a plan made while deferred_delete was empty would scan the whole table.
+     * inserts the new chunks with their pins and hints, and counts them in an unlocked row of slot_shard; if all rows
+     * are locked, nothing is counted and the shard is null. The third reads the room that is in use, whether any of
+     * the chunks has a deferred delete pending, and whether any pin is released. A generic plan is forced because
+     * planning takes as long as execution. OFFSET 0 forces an index lookup per id: a plan made while a table was empty
+     * would scan all of it.
      */
-    private static final String INSERT_CONCURRENTLY = """
+    private static final String INSERT = """
             SELECT pg_advisory_xact_lock_shared(?), set_config('plan_cache_mode', 'force_generic_plan', true);
-            WITH added AS (%s),%s
-                 counted AS (
+            WITH added AS (
+                INSERT INTO apidrive.chunk
+                    (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, stored_at)
+                SELECT id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, ?
+                  FROM unnest(?, ?, ?, ?, ?, ?, ?, ?)
+                      AS fresh (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins)
+                    ON CONFLICT (id) DO NOTHING
+                RETURNING id, size, apidrive.chunk_room(expiry_partition, size) AS room),
+            pinned AS (
+                INSERT INTO apidrive.pin (pin, chunk)
+                SELECT pin, chunk FROM unnest(?, ?) AS given (pin, chunk) JOIN added ON added.id = given.chunk
+                    ON CONFLICT DO NOTHING),
+            hinted AS (%s JOIN added ON added.id = hint.chunk ON CONFLICT DO NOTHING),
+            counted AS (
                 UPDATE apidrive.slot_shard SET room = room + (SELECT COALESCE(sum(added.room), 0) FROM added),
                                                bytes = bytes + (SELECT COALESCE(sum(size), 0) FROM added)
                  WHERE shard = (SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED)
@@ -51,48 +56,32 @@ record ChunkInserter(Connection connection, Lease.Term term) {
             SELECT COALESCE(sum(room), 0),
                    EXISTS (SELECT FROM unnest(?) AS stored (id)
                             WHERE EXISTS (SELECT FROM apidrive.deferred_delete
-                                WHERE deferred_delete.id = stored.id OFFSET 0))
-              FROM apidrive.slot_shard""";
-    private static final String INSERT_WITHOUT_HINTS = INSERT_CONCURRENTLY.formatted(INSERT, "");
-    private static final String INSERT_WITH_HINTS = INSERT_CONCURRENTLY.formatted(INSERT,
-            "hinted AS (" + INSERT_HINTS + " JOIN added ON added.id = hint.chunk" + IGNORE_CONFLICTS + "),");
+                                           WHERE deferred_delete.id = stored.id OFFSET 0)),
+                   EXISTS (SELECT FROM unnest(?) AS given (pin)
+                            WHERE EXISTS (SELECT FROM apidrive.released_pin
+                                           WHERE released_pin.pin = given.pin OFFSET 0))
+              FROM apidrive.slot_shard""".formatted(INSERT_HINTS);
     private static final String INSERT_BYTES = "INSERT INTO %s (id, expiry_partition, data) VALUES (?, ?, ?)";
 
     /**
      * The result of an insert.
      *
-     * @param isCounted false if other transactions had locked all counters
-     * @param used      bytes of room in use, the new chunks included
+     * @param ids            the chunks that were new
+     * @param isCounted      false if other transactions had locked all counters
+     * @param used           bytes of room in use, the new chunks included
+     * @param hasReleasedPin whether any put, of a new or an existing chunk, has a pin that is released
      */
-    record Inserted(List<ChunkId> ids, boolean isCounted, long used) {
+    record Inserted(List<ChunkId> ids, boolean isCounted, long used, boolean hasReleasedPin) {
     }
 
     /**
-     * Inserts the chunks that are new, and returns their ids. The caller must hold the exclusive slot lock, and update
-     * the slot count.
+     * Inserts those of the chunks that are new, with their pins and hints but without their bytes, and counts them.
+     * Other transactions may add chunks meanwhile, unless this one holds the exclusive slot lock.
      */
-    List<ChunkId> insert(List<PreparedPut> batch) throws SQLException {
-        List<ChunkId> inserted = Columns.ids(connection, INSERT, rows(batch).toArray());
-        DeferredDeletes.clear(connection, inserted);
-        return inserted;
-    }
-
-    /**
-     * Inserts those of the chunks that are new, counts them, and records which nodes lack them. Other transactions may
-     * add chunks meanwhile.
-     */
-    Inserted insertConcurrently(Collection<PreparedPut> batch) throws SQLException {
+    Inserted insert(Collection<PreparedPut> batch) throws SQLException {
         List<ChunkId> inserted = new ArrayList<>();
-        boolean hasHints = batch.stream().anyMatch(prepared -> !prepared.put().hints().isEmpty());
-        List<Object> values = new ArrayList<>(List.of(SlotCounter.LOCK));
-        values.addAll(rows(batch));
-        if (hasHints) {
-            values.addAll(hintValues(batch));
-        }
-        values.add(Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()));
-        try (PreparedStatement statement =
-                connection.prepareStatement(hasHints ? INSERT_WITH_HINTS : INSERT_WITHOUT_HINTS)) {
-            Sql.bind(statement, values.toArray());
+        try (PreparedStatement statement = connection.prepareStatement(INSERT)) {
+            Sql.bind(statement, values(batch).toArray());
             statement.execute();
             statement.getMoreResults();
             boolean isCounted = true;
@@ -108,7 +97,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
                 if (sum.getBoolean(2)) {
                     DeferredDeletes.clear(connection, inserted);
                 }
-                return new Inserted(inserted, isCounted, sum.getLong(1));
+                return new Inserted(inserted, isCounted, sum.getLong(1), sum.getBoolean(3));
             }
         }
     }
@@ -125,7 +114,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
     /** Stores hints for the nodes that lack the chunks, unless the hints exist already. */
     void insertHints(Collection<PreparedPut> batch) throws SQLException {
         if (!batch.isEmpty()) {
-            Sql.run(connection, INSERT_HINTS + IGNORE_CONFLICTS, hintValues(batch).toArray());
+            Sql.run(connection, INSERT_HINTS + " ON CONFLICT DO NOTHING", hintValues(batch).toArray());
         }
     }
 
@@ -141,18 +130,26 @@ record ChunkInserter(Connection connection, Lease.Term term) {
     }
 
     /** Returns the parameters of {@link #INSERT}. */
-    private List<Object> rows(Collection<PreparedPut> batch) throws SQLException {
-        return List.of(term.now(), Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()),
+    private List<Object> values(Collection<PreparedPut> batch) throws SQLException {
+        Array ids = Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList());
+        Array pins = connection.createArrayOf("uuid",
+                batch.stream().flatMap(one -> one.put().pins().stream()).toArray());
+        Array pinned = Columns.uuids(connection,
+                batch.stream().flatMap(one -> one.put().pins().stream().map(pin -> one.id())).toList());
+        List<Object> values = new ArrayList<>(List.of(SlotCounter.LOCK, term.now(), ids,
                 connection.createArrayOf("bytea",
                         batch.stream().map(one -> one.chunk().digest().bytes()).toArray(byte[][]::new)),
                 Columns.integers(connection, batch.stream().map(one -> one.chunk().size()).toList()),
                 Columns.smallints(connection, batch.stream().map(one -> one.put().copies()).toList()),
                 Columns.integers(connection, batch.stream().map(PreparedPut::expiryPartition).toList()),
                 Columns.instants(connection, batch.stream().map(one -> one.put().leasedUntil()).toList()),
-                connection.createArrayOf("boolean",
-                        batch.stream().map(one -> !one.put().pins().isEmpty()).toArray()),
+                Sql.array(connection, "boolean", batch, one -> !one.put().pins().isEmpty()),
                 Columns.bigints(connection,
-                        batch.stream().map(one -> InventoryEntry.checksum(one.put().pins())).toList()));
+                        batch.stream().map(one -> InventoryEntry.checksum(one.put().pins())).toList()),
+                pins, pinned));
+        values.addAll(hintValues(batch));
+        values.addAll(List.of(ids, pins));
+        return values;
     }
 
     /** Returns the parameters of {@link #INSERT_HINTS}. */

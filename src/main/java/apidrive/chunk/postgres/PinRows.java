@@ -47,7 +47,7 @@ final class PinRows {
     }
 
     /** Inserts pin rows without updating the chunks' pin flags and checksums; returns the pins that were new. */
-    static Map<ChunkId, Set<UUID>> insert(Connection connection, Map<ChunkId, Set<UUID>> pinsByChunk)
+    private static Map<ChunkId, Set<UUID>> insert(Connection connection, Map<ChunkId, Set<UUID>> pinsByChunk)
             throws SQLException {
         List<UUID> pins = new ArrayList<>();
         List<ChunkId> chunks = new ArrayList<>();

@@ -152,7 +152,7 @@ public final class PostgresChunkStore implements ChunkStore {
         }
     }
 
-    /** Returns empty, and stores nothing, if there may be too few slots. */
+    /** Returns empty, and stores nothing, if there may be too few slots or a pin is released. */
     private Optional<Function<Put, PutResult>> storeConcurrently(Map<ChunkId, PreparedPut> batch, Lease.Term term) {
         return database.inTransaction(connection -> {
             PutTransaction transaction = new PutTransaction(connection, term, slotCounter);

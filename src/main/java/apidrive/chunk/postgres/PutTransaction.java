@@ -80,13 +80,14 @@ final class PutTransaction {
 
     /**
      * Stores chunks concurrently with other transactions. Rows are locked in ascending order, which avoids deadlocks.
-     * Returns false if there may be too few slots, in which case the caller must roll back.
+     * Returns false if there may be too few slots, or if a pin is released; the caller must then roll back. Both are
+     * rare, so they are checked after the insert, in the same round trip.
      */
     boolean put(Map<ChunkId, PreparedPut> requested) throws SQLException {
-        Map<ChunkId, PreparedPut> batch = new TreeMap<>(unreleased(requested));
+        Map<ChunkId, PreparedPut> batch = new TreeMap<>(requested);
         while (!batch.isEmpty()) {
-            ChunkInserter.Inserted fresh = inserter.insertConcurrently(batch.values());
-            if (!fresh.isCounted() || !slotCounter.allowsConcurrentInserts(fresh.used())) {
+            ChunkInserter.Inserted fresh = inserter.insert(batch.values());
+            if (fresh.hasReleasedPin() || !fresh.isCounted() || !slotCounter.allowsConcurrentInserts(fresh.used())) {
                 return false;
             }
             store(fresh.ids(), batch);
@@ -101,14 +102,13 @@ final class PutTransaction {
 
     /**
      * Stores chunks like {@link #put}, but under the exclusive slot lock, so that even the last slot can be used.
-     * Calls {@code fitsOnDisk} once for each new chunk that has room in the slots.
+     * Leaves out released pins. Calls {@code fitsOnDisk} once for each new chunk that has room in the slots.
      */
     void putExclusively(Map<ChunkId, PreparedPut> requested, Predicate<PreparedPut> fitsOnDisk) throws SQLException {
         Map<ChunkId, PreparedPut> batch = unreleased(requested);
-        SlotCounter.Permit permit = slotCounter.acquireExclusive(connection);
+        long room = slotCounter.acquireExclusive(connection);
         Set<ChunkId> known = selectExisting(batch.keySet()).keySet();
         List<PreparedPut> fresh = new ArrayList<>();
-        long room = permit.room();
         for (PreparedPut prepared : batch.values()) {
             if (known.contains(prepared.id())) {
                 continue;
@@ -121,10 +121,7 @@ final class PutTransaction {
             }
         }
         if (!fresh.isEmpty()) {
-            List<ChunkId> inserted = inserter.insert(fresh);
-            store(inserted, batch);
-            slotCounter.add(connection, permit, inserted.stream().mapToLong(id -> batch.get(id).room()).sum(),
-                    inserted.stream().mapToLong(id -> batch.get(id).chunk().size()).sum());
+            store(inserter.insert(fresh).ids(), batch);
         }
         Map<ChunkId, PreparedPut> others = new TreeMap<>(batch);
         others.keySet().retainAll(known);
@@ -132,7 +129,7 @@ final class PutTransaction {
         if (!results.keySet().containsAll(known)) {
             throw new SQLException("a chunk was deleted while it was stored again", SqlFailure.SERIALIZATION_FAILURE);
         }
-        insertHints(batch.values().stream());
+        insertHints(others.values().stream());
         insertOwners(batch);
     }
 
@@ -158,7 +155,6 @@ final class PutTransaction {
     private void store(List<ChunkId> inserted, Map<ChunkId, PreparedPut> batch) throws SQLException {
         List<PreparedPut> puts = inserted.stream().map(batch::get).toList();
         inserter.insertBytes(puts);
-        PinRows.insert(connection, pins(puts));
         ObjectTable.save(connection, objects(puts));
         puts.forEach(prepared -> results.put(prepared.id(), PutResult.stored(prepared.put().leasedUntil())));
     }

@@ -35,10 +35,6 @@ public final class SlotCounter {
     private static final String ADD =
             "UPDATE apidrive.slot_shard SET room = room + ?, bytes = bytes + ? WHERE shard = ?";
 
-    /** Permission to add up to {@code room} bytes, which are counted in {@code shard}. */
-    record Permit(int shard, long room) {
-    }
-
     private final long total;
 
     public SlotCounter(long total) {
@@ -57,15 +53,14 @@ public final class SlotCounter {
         return Slots.needed(used) + MARGIN <= total;
     }
 
-    /** Waits for every other transaction that adds chunks. Returns the permission to use all free slots. */
-    Permit acquireExclusive(Connection connection) throws SQLException {
+    /**
+     * Waits for every other transaction that adds chunks, and returns the free room in bytes. Also locks a row of the
+     * count, so that this transaction is sure to find one.
+     */
+    long acquireExclusive(Connection connection) throws SQLException {
         lockExclusively(connection);
-        return new Permit(claim(connection), Math.max(0, total * Chunk.MAX_BYTES - used(connection)));
-    }
-
-    /** Adds {@code room} that holds {@code bytes} bytes of data. */
-    void add(Connection connection, Permit permit, long room, long bytes) throws SQLException {
-        change(connection, permit.shard(), room, bytes);
+        claim(connection);
+        return Math.max(0, total * Chunk.MAX_BYTES - used(connection));
     }
 
     /**
@@ -76,23 +71,22 @@ public final class SlotCounter {
         long room = Slots.room(bytes);
         Savepoint unlocked = connection.setSavepoint();
         Sql.run(connection, LOCK_SHARED, LOCK);
-        change(connection, claim(connection), room, bytes);
+        change(connection, room, bytes);
         if (allowsConcurrentInserts(used(connection))) {
             return true;
         }
         connection.rollback(unlocked);  // two transactions that both upgraded their shared lock would deadlock
-        Permit permit = acquireExclusive(connection);
-        if (permit.room() < room) {
+        if (acquireExclusive(connection) < room) {
             return false;
         }
-        add(connection, permit, room, bytes);
+        change(connection, room, bytes);
         return true;
     }
 
-    /** Subtracts {@code room}, and {@code bytes} bytes of data. Needs no permit. */
+    /** Subtracts {@code room}, and {@code bytes} bytes of data. Needs no slot lock. */
     public static void free(Connection connection, long room, long bytes) throws SQLException {
         if (room != 0 || bytes != 0) {
-            change(connection, claim(connection), -room, -bytes);
+            change(connection, -room, -bytes);
         }
     }
 
@@ -107,8 +101,8 @@ public final class SlotCounter {
                 ThreadLocalRandom.current().nextInt(SHARDS)).orElseThrow();
     }
 
-    private static void change(Connection connection, int shard, long room, long bytes) throws SQLException {
-        Sql.run(connection, ADD, room, bytes, shard);
+    private static void change(Connection connection, long room, long bytes) throws SQLException {
+        Sql.run(connection, ADD, room, bytes, claim(connection));
     }
 
     /** Waits for all other transactions that add chunks, and blocks new ones until this transaction ends. */

@@ -217,6 +217,19 @@ class PinsTest {
     }
 
     @Test
+    void a_released_pin_does_not_affect_the_rest_of_its_batch() {
+        store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
+        releases.add(List.of(ONE), NOON);
+
+        assertThat(store.put(List.of(pinned(A, ONE), pinned(B, OTHER)), MONTH.from(NOON)))
+                .extracting(PutResult::refusal).containsExactly(Optional.of(OBJECT_DELETED), Optional.empty());
+
+        assertThat(inventory.pins(List.of(A.id(), B.id()), FIRST, PAGE))
+                .isEqualTo(Map.of(A.id(), Set.of(OTHER), B.id(), Set.of(OTHER)));
+        assertThat(tenant.number(WRONG)).isZero();
+    }
+
+    @Test
     void a_repeated_release_does_not_affect_newer_objects() {
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
         release(ONE);
