@@ -224,10 +224,15 @@ CREATE TABLE directory.content (
     deflated      boolean     NOT NULL DEFAULT false,
     multipart_tag text,
     payer         text,
+    inline        bytea       CHECK (inline IS NULL OR size <= 4096 AND aes_key IS NOT NULL),
     CHECK (num_nonnulls(aes_key) = num_nonnulls(md5, multipart_tag)),
     CHECK (aes_key IS NOT NULL OR num_nulls(sha1, sha512) = 0),
     PRIMARY KEY (space, content)
-);
+) WITH (toast_tuple_target = 4080);
+
+-- Encrypted bytes do not compress. They stay in the row as long as two such rows fit a page. Larger ones go to TOAST,
+-- where a file of 4 KiB takes 5.8 KB instead of a whole page.
+ALTER TABLE directory.content ALTER inline SET STORAGE EXTERNAL;
 
 -- Finds out whether the directory still needs a pin.
 CREATE INDEX content_by_pin ON directory.content (content);
@@ -246,6 +251,8 @@ COMMENT ON COLUMN directory.content.stored_at IS 'When the bytes were stored';
 COMMENT ON COLUMN directory.content.md5 IS 'MD5 of the bytes; null in public spaces and after an upload in parts';
 COMMENT ON COLUMN directory.content.payer IS
     'The account or address that stored public bytes, for pending_release; null: the space';
+COMMENT ON COLUMN directory.content.inline IS
+    'The encrypted bytes of a small private file, which then has no chunk and no pin; root is their SHA-256';
 COMMENT ON COLUMN directory.content.deflated IS 'Whether the bytes were compressed before they were encrypted';
 COMMENT ON COLUMN directory.content.multipart_tag IS
     'ETag in S3 if the bytes were uploaded in parts; root and key are then those of the list of the parts';

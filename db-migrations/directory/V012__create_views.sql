@@ -234,7 +234,7 @@ SELECT space.name::text AS space, file.path::text, version.version, version.vers
   FROM directory.entry_path AS file
   JOIN directory.space ON space.space = file.space
   JOIN directory.version ON (version.space, version.entry) = (file.space, file.entry)
-  JOIN (SELECT space, content, content AS pin FROM directory.content
+  JOIN (SELECT space, content, content AS pin FROM directory.content WHERE inline IS NULL
          UNION ALL SELECT space, content, pin FROM directory.part) AS stored
     ON (stored.space, stored.content) = (version.space, version.content)
   LEFT JOIN directory.piece_set AS moved

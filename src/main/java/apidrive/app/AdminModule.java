@@ -48,6 +48,8 @@ import apidrive.common.sql.Disk;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.Contents;
+import apidrive.directory.InlineCheck;
+import apidrive.directory.InlineUsageJob;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.SessionExpiry;
@@ -115,8 +117,9 @@ final class AdminModule implements AutoCloseable {
 
     /** The resources and providers of {@code /api/admin}. */
     List<Object> resources(Authenticator authenticator, ClientTraffic traffic, DriveModule drive, PieceModule stored) {
-        return Stream.of(authResources(authenticator), nodeResources(traffic), networkResources(stored),
-                maintenanceResources(stored), drive.adminResources(audit)).flatMap(List::stream).toList();
+        return Stream.of(authResources(authenticator), nodeResources(traffic, drive.inline()),
+                networkResources(stored), maintenanceResources(stored), drive.adminResources(audit))
+                .flatMap(List::stream).toList();
     }
 
     DirectoryStatusJob directoryStatus() {
@@ -159,13 +162,12 @@ final class AdminModule implements AutoCloseable {
                 new TokenResource(directory, config.url(), clock));
     }
 
-    private List<Object> nodeResources(ClientTraffic traffic) {
+    private List<Object> nodeResources(ClientTraffic traffic, InlineUsageJob inline) {
         ChunkTable table = new ChunkTable(database);
         return List.of(
                 new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
                         storage.network().membership()),
-                new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
-                        config.network().copies()), database, storage.objects().pins(), connection, disk),
+                new StorageResource(inline, database, storage.objects().pins(), connection, disk),
                 new HistoryResource(history),
                 new JobResource(jobs, connection, lock, this::url, audit),
                 new DirectoryResource(connection, directoryStatus, lock, () -> directoryModule.place(this::url),
@@ -216,6 +218,7 @@ final class AdminModule implements AutoCloseable {
         return new FsckResource(Map.of(
                 "files", ofDirectory(
                         new TreeCheck(new Contents(directory), reader, replication.locator(), findings, clock)),
+                "inline", ofDirectory(new InlineCheck(directory)),
                 "objects", ofDirectory(
                         new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock)),
                 "pieces", ofDirectory(stored.check()),

@@ -24,8 +24,10 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
 import apidrive.directory.CopyReportJob;
 import apidrive.directory.Directory;
+import apidrive.directory.InlineUsageJob;
 import apidrive.directory.Listing;
 import apidrive.directory.RowCountJob;
 import apidrive.directory.Trash;
@@ -91,6 +93,7 @@ final class DriveModule implements AutoCloseable {
     private final AccessModule access;
     private final Directory directory;
     private final Listing listing;
+    private final InlineUsageJob inline;
     private final Drives drives;
     private final ObjectResponder responder;
     private final List<Handler> handlers;
@@ -118,11 +121,15 @@ final class DriveModule implements AutoCloseable {
                 config.directory().restoreWindow(), network::requireUniqueIdentity, new PublicLimit(objects.owners()));
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
+        NetworkCapacity capacity =
+                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
+        this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, context.disk(), capacity,
+                config.chunks().slots() * Chunk.MAX_BYTES);
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
                 new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp,
                 new AdministratorReads(database, context.clock()), new Activity(database),
-                new Rewinds(directory, database)), traffic.rateLimit());
+                new Rewinds(directory, database), inline), traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
@@ -132,8 +139,6 @@ final class DriveModule implements AutoCloseable {
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), isReady);
-        NetworkCapacity capacity =
-                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
                 new HifadhiSpace(directory, database, shares), new HifadhiInstances(database), responder,
                 access.authenticator(), capacity),
@@ -155,6 +160,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
+        jobs.add(inline);
         jobs.addAll(hifadhi.jobs());
         this.receivers =
                 new Receivers(config.clouds().allowsPrivate(), context.directory().masterKey(), context.clock());
@@ -164,6 +170,10 @@ final class DriveModule implements AutoCloseable {
 
     Directory directory() {
         return directory;
+    }
+
+    InlineUsageJob inline() {
+        return inline;
     }
 
     List<Handler> handlers() {

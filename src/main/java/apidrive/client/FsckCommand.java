@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class FsckCommand extends Subcommand {
     /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
-    private static final List<String> PARTS = List.of("files", "objects", "pieces", "chunks", "slots");
+    private static final List<String> PARTS = List.of("files", "inline", "objects", "pieces", "chunks", "slots");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);  // enough to repair every item of a page
 
     @Mixin

@@ -71,7 +71,7 @@ public final class AddedRows {
         add(1, label.mediaType(), FileRows.json(label.headers()), FileRows.json(version.metadata()));
     }
 
-    /** Counts a large value that this change writes again. It costs the space nothing. */
+    /** Counts a large value that this change writes again, or inline bytes. The row limit ignores them. */
     public void addRewritten(long valueBytes) {
         rewrittenBytes += valueBytes;
     }

@@ -125,6 +125,7 @@ public final class Change {
         FileRows.insertContent(connection, space, draft, caller.owner(), now);
         addStored(draft.object().size());
         rows.add(1);
+        draft.inline().ifPresent(bytes -> rows.addRewritten(bytes.data().length));
     }
 
     /** Deletes a file with all its versions. */

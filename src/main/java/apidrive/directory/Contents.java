@@ -17,7 +17,7 @@ import apidrive.object.PinnedObjects;
 public final class Contents implements PinnedObjects {
     private static final String AFTER = """
             SELECT DISTINCT ON (pin) pin, root, stored_at
-              FROM (SELECT space, content AS pin, root, stored_at FROM directory.content
+              FROM (SELECT space, content AS pin, root, stored_at FROM directory.content WHERE inline IS NULL
                      UNION ALL SELECT space, pin, root, stored_at FROM directory.part) AS pinned
              WHERE pin > ? AND NOT EXISTS (SELECT FROM directory.piece_set WHERE piece_set.space = pinned.space
                                               AND piece_set.pin = pinned.pin

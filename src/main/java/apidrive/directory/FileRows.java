@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -31,6 +32,7 @@ import apidrive.common.wire.Format;
 import apidrive.directory.store.PieceSets;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
+import apidrive.object.read.InlineBytes;
 
 /** Reads and changes rows of {@code version} and {@code content}. The calling method owns the transaction. */
 public final class FileRows {
@@ -41,11 +43,12 @@ public final class FileRows {
     public static final String COLUMNS = """
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
             mtime, executable, lock_mode, retain_until, legal_hold,
-            version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
+            version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag,
+            inline""";
 
-    /** The {@link #COLUMNS} for lists: no metadata, and no header but Content-Encoding. These can have 40 KB. */
+    /** The {@link #COLUMNS} for lists: no inline bytes, no metadata, and no header but Content-Encoding. */
     public static final String LISTED_COLUMNS = COLUMNS.replace("metadata::text", "'{}' AS metadata")
-            .replace("headers::text", """
+            .replace("inline", "NULL::bytea AS inline").replace("headers::text", """
                     jsonb_strip_nulls(jsonb_build_object('Content-Encoding', headers -> 'Content-Encoding'))::text
                         AS headers""");
     private static final String VERSION = """
@@ -53,8 +56,8 @@ public final class FileRows {
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
             INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
-                                          deflated, multipart_tag, payer)
-            SELECT ?, directory.claim_pin(?), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
+                                          deflated, multipart_tag, payer, inline)
+            SELECT ?, directory.claim_pin(?), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
             WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = ?)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
@@ -95,7 +98,8 @@ public final class FileRows {
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
      * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, its payer, the bytes that it
-     * keeps, and the bytes that it frees in its space. The last two differ for a content that lists parts.
+     * keeps, the bytes that it frees in its space, and whether it is only the id of an inline content. The two sizes
+     * differ for a content that lists parts.
      */
     private static final String DELETE_CONTENT = """
             WITH deleted AS (
@@ -103,14 +107,14 @@ public final class FileRows {
                  WHERE space = ? AND content = ANY (?)
                    AND NOT EXISTS (SELECT FROM directory.version
                                     WHERE version.space = content.space AND version.content = content.content)
-                RETURNING space, content, size, multipart_tag, COALESCE(payer,
+                RETURNING space, content, size, multipart_tag, inline IS NOT NULL AS is_inline, COALESCE(payer,
                           (SELECT 'space ' || name FROM directory.space WHERE space.space = content.space)) AS payer),
             parts AS (
                 DELETE FROM directory.part USING deleted
                  WHERE multipart_tag IS NOT NULL AND part.space = deleted.space AND part.content = deleted.content
                 RETURNING pin, deleted.payer, part.size)
-            SELECT content, payer, CASE WHEN multipart_tag IS NULL THEN size ELSE 0 END, size FROM deleted
-             UNION ALL SELECT pin, payer, size, 0 FROM parts""";
+            SELECT content, payer, CASE WHEN multipart_tag IS NULL THEN size ELSE 0 END, size, is_inline FROM deleted
+             UNION ALL SELECT pin, payer, size, 0, false FROM parts""";
 
     /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
@@ -155,7 +159,8 @@ public final class FileRows {
                 ? new ContentEncoding(new ContentKey(key), ContentEncoding.Layout.PART_LIST)
                 : new ContentEncoding(new ContentKey(key), row.getBoolean("deflated"));
         byte[] md5 = row.getBytes("md5");
-        return Optional.of(new PrivateContent(encoding, multipartTag.orElseGet(() -> HexFormat.of().formatHex(md5))));
+        return Optional.of(new PrivateContent(encoding, multipartTag.orElseGet(() -> HexFormat.of().formatHex(md5)),
+                Optional.ofNullable(row.getBytes("inline")).map(InlineBytes::new)));
     }
 
     static Optional<FileVersion> find(Connection connection, int space, long entry, int version,
@@ -178,7 +183,8 @@ public final class FileRows {
                 draft.encrypted().flatMap(PrivateContent::md5).map(hex::parseHex).orElse(null),
                 encoding.filter(ContentEncoding::isCompressed).isPresent(),
                 draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null),
-                draft.encrypted().isPresent() ? null : owner.id(), pin, pin);
+                draft.encrypted().isPresent() ? null : owner.id(),
+                draft.inline().map(InlineBytes::data).orElse(null), pin, pin);
         if (rows == 0) {
             throw pinInUse();
         }
@@ -280,18 +286,19 @@ public final class FileRows {
             // checks again.
             pins.addAll(deleteContents(connection, space, all, released));
         }
-        PieceSets.retire(connection, space, released.keySet(), releaseAt);
+        PieceSets.retire(connection, space, pins.stream().map(PendingReleases.Deleted::pin).toList(), releaseAt);
         PendingReleases.addUnlessShared(connection, pins, releaseAt);
-        return new Deleted(contents.size() + pins.size(), released.values().stream().mapToLong(Long::longValue).sum());
+        return new Deleted(contents.size() + released.size(),
+                released.values().stream().mapToLong(Long::longValue).sum());
     }
 
-    /** Also puts the bytes that each pin frees in its space into {@code freed}. */
+    /** Returns the pins to release. Puts the bytes that each content and part frees into {@code freed}. */
     private static List<PendingReleases.Deleted> deleteContents(Connection connection, int space, Array contents,
             Map<UUID, Long> freed) throws SQLException {
         return Sql.rows(connection, DELETE_CONTENT, row -> {
             freed.put(content(row), row.getLong(4));
-            return PendingReleases.Deleted.of(row);
-        }, space, contents);
+            return row.getBoolean(5) ? null : PendingReleases.Deleted.of(row);
+        }, space, contents).stream().filter(Objects::nonNull).toList();
     }
 
     private static UUID content(ResultSet row) throws SQLException {

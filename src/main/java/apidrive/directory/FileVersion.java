@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.StoredObject;
+import apidrive.object.read.InlineBytes;
 
 /**
  * A version of a file.
@@ -43,6 +44,11 @@ public record FileVersion(int number, UUID content, StoredObject object, Optiona
     /** The MD5 of the bytes in hexadecimal digits; empty in a public space, and after an upload in parts. */
     public Optional<String> md5() {
         return encrypted.flatMap(PrivateContent::md5);
+    }
+
+    /** The bytes of a file that is stored in its row. Always empty for a version from a list. */
+    public Optional<InlineBytes> inline() {
+        return encrypted.flatMap(PrivateContent::inline);
     }
 
     /** The ETag of a private file in S3, without quotes: its MD5, or the MD5 of its N parts' MD5s and {@code -N}. */

@@ -87,7 +87,7 @@ public final class Spaces {
                    most_days = GREATEST(most_days, history_days), most_copies = GREATEST(most_copies, copies),
                    had_s3_history = had_s3_history OR s3_history,
                    earlier_copies = CASE WHEN EXISTS (
-                       SELECT FROM (SELECT space, content AS pin FROM directory.content
+                       SELECT FROM (SELECT space, content AS pin FROM directory.content WHERE inline IS NULL
                                      UNION ALL SELECT space, pin FROM directory.part) AS object
                         WHERE object.space = space.space AND NOT EXISTS (
                               SELECT FROM directory.piece_set AS moved

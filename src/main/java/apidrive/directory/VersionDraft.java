@@ -8,11 +8,12 @@ import java.util.UUID;
 
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
+import apidrive.object.read.InlineBytes;
 
 /**
  * A version that is to be written.
  *
- * @param content   the pin under which all chunks of the object are already stored
+ * @param content   the pin under which all chunks of the object are already stored; only an id if it is inline
  * @param object    the root of the stored bytes, and the size and hashes of the plain bytes
  * @param encrypted empty in a public space
  * @param lock      the object lock that an S3 client asks for; a copy does not get that of its source
@@ -38,6 +39,11 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
     public static VersionDraft of(FileVersion version) {
         return new VersionDraft(version.content(), version.object(), version.encrypted(), version.metadata(),
                 version.statOfCopy());
+    }
+
+    /** The bytes of a file that is to be stored in its row. */
+    public Optional<InlineBytes> inline() {
+        return encrypted.flatMap(PrivateContent::inline);
     }
 
     /** Returns the draft with the values of {@code defaults} that its own stat lacks. */

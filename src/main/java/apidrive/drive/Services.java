@@ -8,6 +8,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.InlineUsageJob;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
@@ -29,7 +30,7 @@ import apidrive.piece.PieceReader;
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
         OwnerLimits owners, BooleanSupplier isDirectoryUp, AdministratorReads reads, Activity activity,
-        Rewinds rewinds) {
+        Rewinds rewinds, InlineUsageJob inline) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
                 draft -> directory.put(path, caller, condition, draft));
@@ -47,7 +48,7 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
      */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
         return version.encrypted().map(content -> reader.open(version.object(), content.encoding(),
-                        pieces.of(path.space(), version.content())))
+                        pieces.of(path.space(), version)))
                 .orElseGet(() -> reader.open(version.object()))
                 .withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller))
                 .withListener(() -> reads.log(path, version, caller));

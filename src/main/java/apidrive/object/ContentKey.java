@@ -85,6 +85,11 @@ public final class ContentKey {
         return BlockStream.map(in, cipher(offset)::update);
     }
 
+    /** Encrypts a whole content. */
+    public byte[] encrypt(byte[] plain) {
+        return decryption(0).apply(plain);  // in counter mode, both directions are the same
+    }
+
     private Cipher cipher(long offset) {
         try {
             Cipher cipher = Cipher.getInstance(CIPHER);

@@ -51,11 +51,11 @@ public final class PieceMover {
     /**
      * Moves a version of a private file, and returns when all its pieces are stored. The layout overrides the policy
      * of the space from now on. Throws STORE_UNAVAILABLE, QUOTA_EXCEEDED or FILE_NOT_FOUND; the file then stays
-     * where it was. A locked version also stays, without an error.
+     * where it was. A locked or inline version also stays, without an error.
      */
     public void moveNow(String space, FileVersion version, Layout layout) {
         Movable object = tables.sets().object(space, version.content());
-        if (tables.sets().isLocked(object)) {
+        if (version.inline().isPresent() || tables.sets().isLocked(object)) {
             return;
         }
         if (tables.policies().hasTooManyRetired(object.space())) {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import apidrive.common.job.Futures;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
+import apidrive.directory.FileVersion;
 import apidrive.directory.store.Movable;
 import apidrive.directory.store.PieceSet;
 import apidrive.directory.store.PieceSets;
@@ -50,6 +51,17 @@ public final class PieceReader {
         return root -> open(root, () -> sets.active(space, content, root));
     }
 
+    /** Finds the bytes of a private version that are inline or in pieces. Opening them throws CHUNK_BLOCKED. */
+    public MovedObjects of(String space, FileVersion version) {
+        if (version.inline().isEmpty()) {
+            return of(space, version.content());
+        }
+        return root -> {
+            requireNotBlocked(root);
+            return version.inline().get().open(root);
+        };
+    }
+
     MovedObjects of(Movable object) {
         return root -> open(root, () -> sets.active(object));
     }
@@ -60,10 +72,14 @@ public final class PieceReader {
     }
 
     private Optional<StoredBytes> open(Digest root, Supplier<Optional<PieceSets.Active>> active) {
+        requireNotBlocked(root);
+        return active.get().map(this::open);
+    }
+
+    private void requireNotBlocked(Digest root) {
         if (isBlocked.test(ChunkId.of(root))) {
             throw CHUNK_BLOCKED.because("an administrator has blocked this file");
         }
-        return active.get().map(this::open);
     }
 
     private StoredBytes open(PieceSets.Active active) {

@@ -42,8 +42,8 @@ class TinyFilesTest {
 
     @Test
     void files_and_their_versions_share_slots() {
-        assertOneSlotHolds(i -> ada.put(FILES + "ada/file" + i, "tiny").is(201));
-        assertOneSlotHolds(i -> ada.put(FILES + "ada/versions", "version " + i).ok());
+        assertOneSlotHolds(i -> ada.put(FILES + "ada/file" + i + "?copies=1", "tiny").is(201));
+        assertOneSlotHolds(i -> ada.put(FILES + "ada/versions?copies=1", "version " + i).ok());
         assertOneSlotHolds(i -> ada.put(FILES + "public/file" + i, "public " + i).is(201));
     }
 
@@ -51,7 +51,6 @@ class TinyFilesTest {
     void files_of_other_protocols_share_slots() {
         TestClient app = TestClient.of(node).basic(TestAccounts.appPassword(ada));
 
-        assertOneSlotHolds(i -> app.put("/dav/ada/dav" + i, "tiny").is(201));
         assertOneSlotHolds(i -> app.post("/upload", "sos " + i).is(200));
         assertOneSlotHolds(i -> app.put("/dtfc/file" + i, "dtfc " + i).is(200));
     }
@@ -75,7 +74,7 @@ class TinyFilesTest {
 
     @Test
     void a_restore_asks_for_little_more_room_than_files_take() {
-        for (int size : List.of(1, 5_000, 65_535, 65_536, 70_000)) {
+        for (int size : List.of(4_097, 5_000, 65_535, 65_536, 70_000)) {
             long before = node.database().number(ROOM);
 
             ada.put(FILES + "ada/size" + size, new byte[size]).is(201);

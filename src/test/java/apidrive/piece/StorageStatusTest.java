@@ -61,7 +61,7 @@ class StorageStatusTest {
     }
 
     private static StorageReport report(long chunkBytes, long waitingBytes, Layout... layouts) {
-        return new StorageReport(List.of(), List.of(layouts), chunkBytes, chunkBytes, layouts.length, waitingBytes, 0,
-                0, 0, 0, false, Optional.empty());
+        return new StorageReport(List.of(), List.of(layouts), chunkBytes, chunkBytes, 0, layouts.length, waitingBytes,
+                0, 0, 0, 0, false, Optional.empty());
     }
 }

@@ -2,8 +2,6 @@ package apidrive.testing;
 
 import static org.awaitility.Awaitility.await;
 
-import apidrive.api.files.ChangesHandler;
-import apidrive.common.wire.Document;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +10,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+
+import apidrive.api.files.ChangesHandler;
+import apidrive.common.wire.Document;
+import apidrive.object.read.InlineBytes;
 
 /** Makes bytes, stores them and shares them through the native API. */
 public final class TestFiles {
@@ -60,5 +62,10 @@ public final class TestFiles {
         await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream).anyMatch(frame ->
                 frame.getClassName().equals(ChangesHandler.class.getName()) && frame.getMethodName().equals("pause")));
         return reply;
+    }
+
+    /** Pads a text with spaces until a private file with it is too large to be inline, and so gets a chunk. */
+    public static String chunked(String text) {
+        return text + " ".repeat(InlineBytes.MAX_BYTES + 1 - text.length());
     }
 }

@@ -99,7 +99,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         InputStream summed = checksum.isEmpty() ? bytes : new DigestInputStream(bytes, checksum.get());
         Supplier<Map<String, String>> sums = checksum.isEmpty() ? sentChecksum
                 : Suppliers.memoize(() -> Map.of(algorithm.get(), MultipartChecksum.text(checksum.get())));
-        return call.drive().write(new Destination<>(call.space(),
+        return call.drive().parts().write(new Destination<>(call.space(),
                 () -> storage.multiparts().room(upload, call.caller(), number),
                 draft -> storage.multiparts().putPart(upload, call.caller(), number, draft, sums.get())),
                 new Upload(summed, length, Label.NONE, Map.of()));

@@ -161,7 +161,7 @@ final class SpaceExport {
 
     private RangeReader open(FileVersion file) {
         StoredObject object = file.object();
-        MovedObjects elsewhere = moved.apply(file.content());
+        MovedObjects elsewhere = tree.inline(file).orElseGet(() -> moved.apply(file.content()));
         return file.encrypted().isPresent()
                 ? reader.open(object, file.encrypted().get().encoding(), elsewhere).openRange(0, object.size())
                 : reader.openStored(object.root(), elsewhere).openRange(0, object.size());

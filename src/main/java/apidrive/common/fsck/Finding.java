@@ -27,6 +27,8 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         TREE_BROKEN,
         /** A chunk of an object is stored on this node, but lacks the object's pin. */
         PIN_MISSING,
+        /** The bytes of a file that is stored in the directory do not match their hash. */
+        INLINE_DAMAGED,
         /** A server has lost or changed a piece. */
         PIECE_DAMAGED,
         /** A chunk's pin flag or pin checksum does not match its pins. */

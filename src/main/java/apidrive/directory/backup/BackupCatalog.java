@@ -23,12 +23,12 @@ import apidrive.common.wire.Digest;
  */
 public final class BackupCatalog {
     private static final int FETCH_ROWS = 1_000;
-    /** The content of a multipart upload stores only the list of its parts. */
+    /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
     private static final String ITEMS = """
             SELECT DISTINCT ON (key) key, pin, content, digest, root, tree, size, copies
               FROM (SELECT content AS key, content AS pin, content, root AS digest, NULL::uuid AS root,
                            ''::bytea AS tree, CASE WHEN multipart_tag IS NULL THEN size END AS size, copies
-                      FROM directory.content JOIN directory.space USING (space)
+                      FROM directory.content JOIN directory.space USING (space) WHERE inline IS NULL
                      UNION ALL
                     SELECT pin, pin, COALESCE(content, pin), root, NULL, '', size, copies
                       FROM directory.part JOIN directory.space USING (space)

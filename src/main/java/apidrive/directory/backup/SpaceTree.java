@@ -16,6 +16,8 @@ import apidrive.common.wire.Digest;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 import apidrive.directory.PartSizes;
+import apidrive.object.read.InlineBytes;
+import apidrive.object.read.MovedObjects;
 
 /** The folders of one space, and the current versions of its files, without the trash. */
 public final class SpaceTree {
@@ -36,6 +38,8 @@ public final class SpaceTree {
              ORDER BY page.key""";
     private static final String FIRST_PAGE = CHILDREN.formatted(">=", FileRows.LISTED_COLUMNS);
     private static final String NEXT_PAGE = CHILDREN.formatted(">", FileRows.LISTED_COLUMNS);
+    private static final String INLINE =
+            "SELECT inline FROM directory.content WHERE space = ? AND content = ? AND inline IS NOT NULL";
     private static final String PIN_OF_PART =
             "SELECT pin FROM directory.part WHERE space = ? AND content = ? AND root = ? LIMIT 1";
 
@@ -71,6 +75,12 @@ public final class SpaceTree {
     /** Returns the names of the first fifty spaces. */
     public static List<String> names(Database database) {
         return database.rows(NAMES, row -> row.getString(1));
+    }
+
+    /** Returns the bytes of a file that is stored in its row; empty for any other file. */
+    public Optional<MovedObjects> inline(FileVersion file) {
+        return file.object().size() > InlineBytes.MAX_BYTES ? Optional.empty()
+                : database.first(INLINE, row -> new InlineBytes(row.getBytes(1)), space, file.content());
     }
 
     /** Returns the id of the directory. */

@@ -28,7 +28,7 @@ public final class Adoption {
             SELECT setval(pg_get_serial_sequence('%1$s', '%2$s'), (SELECT COALESCE(max(%2$s), 0) + ? FROM %1$s))""";
     private static final String CHECK_ALL_PINS = """
             INSERT INTO directory.revived_pin (pin)
-            SELECT content FROM directory.content
+            SELECT content FROM directory.content WHERE inline IS NULL
              UNION SELECT pin FROM directory.part UNION SELECT pin FROM directory.object_pin""";
 
     private record Sequence(String table, String column, long gap) {

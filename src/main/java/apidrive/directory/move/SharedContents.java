@@ -19,9 +19,10 @@ final class SharedContents {
     /** The row locks keep jobs from replacing a pin or moving the bytes to stores before the commit. */
     private static final String COPY = """
             INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
-                                          deflated, multipart_tag)
+                                          deflated, multipart_tag, inline)
             SELECT ?, found.* FROM unnest(?::uuid[]) AS given (pin), LATERAL (
-                   SELECT content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5, deflated, multipart_tag
+                   SELECT content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5, deflated, multipart_tag,
+                          inline
                      FROM directory.content WHERE space = ? AND content = pin FOR SHARE) AS found
                 ON CONFLICT DO NOTHING
             RETURNING content, size""";

@@ -53,7 +53,7 @@ public final class StoragePolicies {
             WITH page AS (
                 (SELECT space, content, content AS pin, root,
                         CASE WHEN multipart_tag IS NULL THEN size ELSE 1 END AS size, stored_at
-                   FROM directory.content WHERE space = ? AND content > ? ORDER BY content LIMIT ?)
+                   FROM directory.content WHERE space = ? AND content > ? AND inline IS NULL ORDER BY content LIMIT ?)
                  UNION ALL
                 (SELECT space, content, pin, root, size, stored_at FROM directory.part
                   WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)

@@ -22,6 +22,7 @@ import apidrive.directory.right.Caller;
  * @param chunkBytes   the size of the contents that are in the chunks of the network
  * @param chunks       the number of chunks that these bytes fill
  * @param movedBytes   the size of the contents that are in stores
+ * @param inlineBytes  the size of the contents that are in their rows, where they stay whatever the policy is
  * @param waitingBytes the size of the contents that the policy will move, now or when they are old enough
  * @param degraded     the number of stripes that lack a piece, but can be read
  * @param unreadable   the number of stripes that cannot be read until a store is back
@@ -30,9 +31,9 @@ import apidrive.directory.right.Caller;
  * @param isInSuspendedStore whether a content still has pieces in a suspended store
  * @param error        why a move failed last; empty if none is failing
  */
-public record StorageReport(List<Share> stores, List<Layout> layouts, long chunkBytes, long chunks, long movedBytes,
-        long waitingBytes, long degraded, long unreadable, long unchecked, long lost, boolean isInSuspendedStore,
-        Optional<String> error) {
+public record StorageReport(List<Share> stores, List<Layout> layouts, long chunkBytes, long chunks, long inlineBytes,
+        long movedBytes, long waitingBytes, long degraded, long unreadable, long unchecked, long lost,
+        boolean isInSuspendedStore, Optional<String> error) {
     private static final String LAYOUTS = """
             SELECT DISTINCT location, data_pieces, parity_pieces FROM directory.piece_set
              WHERE space = ? AND state = 'active'""";
@@ -42,18 +43,21 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
     /** The condition for waiting contents is that of {@link StoragePolicy#target}. */
     private static final String BYTES = """
             WITH object AS (
-                SELECT space, content AS pin, size FROM directory.content WHERE space = ? AND multipart_tag IS NULL
-                 UNION ALL SELECT space, pin, size FROM directory.part WHERE space = ? AND content IS NOT NULL),
+                SELECT space, content AS pin, size, inline IS NOT NULL AS is_inline FROM directory.content
+                 WHERE space = ? AND multipart_tag IS NULL
+                 UNION ALL SELECT space, pin, size, false FROM directory.part WHERE space = ? AND content IS NOT NULL),
             target AS (
                 SELECT object.*, location, CASE WHEN size < min_bytes THEN 1 ELSE data_pieces END AS data_pieces,
                        parity_pieces
                   FROM object LEFT JOIN directory.storage_policy USING (space))
-            SELECT sum(target.size) FILTER (WHERE state IS NULL), sum(target.size) FILTER (WHERE state IS NOT NULL),
-                   sum(target.size) FILTER (WHERE CASE
+            SELECT sum(target.size) FILTER (WHERE state IS NULL AND NOT is_inline),
+                   sum(target.size) FILTER (WHERE state IS NOT NULL),
+                   sum(target.size) FILTER (WHERE CASE WHEN is_inline THEN false
                        WHEN state IS NULL THEN (target.location, target.data_pieces) <> ('servers', 1)
                        ELSE NOT is_fixed AND (target.location, target.data_pieces, target.parity_pieces)
                                           <> (moved.location, moved.data_pieces, moved.parity_pieces) END),
-                   sum(ceil(target.size::numeric / ?)) FILTER (WHERE state IS NULL)
+                   sum(ceil(target.size::numeric / ?)) FILTER (WHERE state IS NULL AND NOT is_inline),
+                   sum(target.size) FILTER (WHERE is_inline)
               FROM target LEFT JOIN directory.piece_set AS moved
                 ON moved.space = target.space AND moved.pin = target.pin AND state = 'active'""";
     private static final String STRIPES = """
@@ -80,14 +84,14 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
         return database.autocommit(connection -> {
             int space = StoreRows.ownSpace(connection, name, caller);
             long[] bytes = Sql.first(connection, BYTES,
-                    row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)}, space, space,
-                    Chunk.MAX_BYTES).orElseThrow();
+                    row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)},
+                    space, space, Chunk.MAX_BYTES).orElseThrow();
             long[] stripes = Sql.first(connection, STRIPES, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
                     .orElseThrow();
             long[] revived = Sql.first(connection, REVIVED, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
                     .orElseThrow();
             return new StorageReport(shares(connection, space),
-                    Sql.rows(connection, LAYOUTS, PieceSet::layout, space), bytes[0], bytes[3], bytes[1],
+                    Sql.rows(connection, LAYOUTS, PieceSet::layout, space), bytes[0], bytes[3], bytes[4], bytes[1],
                     bytes[2], stripes[0], stripes[1], revived[0], revived[1],
                     Sql.first(connection, SUSPENDED, row -> true, space).isPresent(),
                     Sql.first(connection, ERROR, row -> row.getString(1), space));

@@ -1,7 +1,10 @@
 package apidrive.drive.upload;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.io.SequenceInputStream;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -11,6 +14,7 @@ import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
+import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
@@ -24,6 +28,7 @@ import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.Uploader;
 import apidrive.object.owner.Reservation;
+import apidrive.object.read.InlineBytes;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
@@ -45,6 +50,11 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     }
 
     public <T> T write(Destination<T> destination, Upload upload) throws IOException {
+        return write(destination, upload, mayBeInline(destination, upload.length()));
+    }
+
+    /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
+    <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
         long room = destination.room().getAsLong();
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
@@ -56,6 +66,14 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
                         limit.admit(), committer(destination, upload, Optional::empty));
             }
         }
+        if (mayBeInline) {
+            byte[] first = services.writer().readFirst(bytes, InlineBytes.MAX_BYTES + 1);
+            boolean isWhole = first.length <= InlineBytes.MAX_BYTES;
+            if (isWhole && services.inline().tryAdd(first.length)) {
+                return writeInline(destination, upload, first);
+            }
+            bytes = isWhole ? new ByteArrayInputStream(first) : prepend(first, bytes);
+        }
         SpaceSettings settings = services.directory().settings(destination.space());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         MessageDigest md5 = Digest.begin("MD5");
@@ -66,6 +84,31 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
                     upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
                     committer(destination, upload, () -> Optional.of(privateContent(encoding, md5))));
         }
+    }
+
+    /** Unlike a SequenceInputStream, the result does not close {@code rest}, which may be one part of a form. */
+    private static InputStream prepend(byte[] first, InputStream rest) throws IOException {
+        PushbackInputStream all = new PushbackInputStream(rest, first.length);
+        all.unread(first);
+        return all;
+    }
+
+    /** Whether a file of this length, or -1, may be inline. A client that asks for copies gets chunks. */
+    private boolean mayBeInline(Destination<?> destination, long length) {
+        return !FilePath.isPublic(destination.space()) && length <= InlineBytes.MAX_BYTES
+                && !writeConcern.isRequested();
+    }
+
+    /** The bytes are not compressed: that would save little, and could make them longer. */
+    private <T> T writeInline(Destination<T> destination, Upload upload, byte[] plain) {
+        limit.admit().run();
+        ContentKey key = ContentKey.random();
+        InlineBytes encrypted = new InlineBytes(key.encrypt(plain));
+        StoredObject object = services.writer().describe(plain, encrypted, upload.condition(), upload.label());
+        PrivateContent content = new PrivateContent(new ContentEncoding(key, false),
+                HexFormat.of().formatHex(Digest.begin("MD5").digest(plain)), Optional.of(encrypted));
+        return destination.commit().apply(new VersionDraft(services.directory().newPin(), object,
+                Optional.of(content), upload.metadata(), upload.stat()));
     }
 
     /** Pins the chunks of an existing object; stores its bytes again only if the space needs another form. */
@@ -81,7 +124,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             md5.update(data);
         });
         SpaceSettings settings = services.directory().settings(destination.space());
-        boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed();
+        boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed() && !mayBeInline(destination, size);
         if (isDefault && FilePath.isPublic(destination.space()) == key.isEmpty()) {
             if (key.isEmpty()) {  // otherwise hashing has counted each chunk
                 LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());

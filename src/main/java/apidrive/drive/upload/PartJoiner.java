@@ -34,6 +34,11 @@ public final class PartJoiner {
         this.services = contents.services();
     }
 
+    /** Stores a part, with the checks and errors of any upload. A part is never inline, however small it is. */
+    public <T> T write(Destination<T> part, Upload upload) throws IOException {
+        return contents.write(part, upload, false);
+    }
+
     /** Stores the list of the parts; {@code commit} then runs the transaction that adds the file. Throws TOO_LARGE. */
     public <T> T join(Multiparts.WithParts chosen, Function<VersionDraft, T> commit) throws IOException {
         Multipart upload = chosen.upload();

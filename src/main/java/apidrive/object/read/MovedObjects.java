@@ -4,11 +4,11 @@ import java.util.Optional;
 
 import apidrive.common.wire.Digest;
 
-/** Finds encrypted objects whose bytes have moved from chunks to other stores. */
+/** Finds encrypted objects whose bytes are not in chunks: they have moved to other stores, or are inline. */
 @FunctionalInterface
 public interface MovedObjects {
     MovedObjects NONE = root -> Optional.empty();
 
-    /** Returns the encrypted bytes; empty if the object is still in chunks. */
+    /** Returns the encrypted bytes; empty if the object is in chunks. */
     Optional<StoredBytes> open(Digest root);
 }

@@ -8,6 +8,7 @@ import static apidrive.common.problem.Problem.TOO_LARGE;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -28,6 +29,7 @@ import apidrive.object.BlockStream;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
+import apidrive.object.read.InlineBytes;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.OpenObject;
 
@@ -83,6 +85,28 @@ public final class ObjectWriter {
             StoredObject stored = chunker.finish(Label.NONE, encrypted -> require(digests, condition));
             return new StoredObject(stored.root(), plain.bytes(), digests, label);
         });
+    }
+
+    /**
+     * Reads up to {@code limit} bytes, fewer only at the end of the stream. This counts against the limit on
+     * concurrent uploads, because a client can send them slowly.
+     */
+    public byte[] readFirst(InputStream in, int limit) throws IOException {
+        Bulkhead.Permit permit = bulkhead.acquire();
+        try (permit) {
+            byte[] buffer = new byte[limit];
+            return Arrays.copyOf(buffer, in.readNBytes(buffer, 0, limit));
+        }
+    }
+
+    /** Describes a file that is stored inline, and checks it like {@link #writeEncrypted}. Stores nothing. */
+    public StoredObject describe(byte[] plain, InlineBytes encrypted, UploadPreconditions condition, Label label) {
+        requireAllowed(plain.length, UploadPreconditions.NONE);
+        ObjectHasher hasher = new ObjectHasher();
+        hasher.update(plain);
+        ObjectDigests digests = hasher.digests();
+        require(digests, condition);
+        return new StoredObject(Digest.of(encrypted.data()), plain.length, digests, label);
     }
 
     /**

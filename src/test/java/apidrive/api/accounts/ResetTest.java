@@ -9,6 +9,7 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.chunked;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -254,16 +255,17 @@ class ResetTest {
     @Test
     void files_come_back_from_a_store_that_withholds_them() {
         TestClient thief = invite(admin, "eva");
-        thief.write(FILES + "eva/old", "old");
+        thief.write(FILES + "eva/old", chunked("old"));
         moveToBucket(thief, "eva");
         await().atMost(Duration.ofMinutes(1)).until(() -> locations("eva").equals(List.of("clouds")));
         bucket.setDisabled(true);
         try {
             TestClient eva = reset("eva");
-            eva.write(FILES + "eva/new", "new");
+            eva.write(FILES + "eva/new", chunked("new"));
 
             await().atMost(Duration.ofMinutes(1)).until(() -> locations("eva").equals(List.of("servers")));
-            assertThat(eva.read(FILES + "eva/old") + eva.read(FILES + "eva/new")).isEqualTo("oldnew");
+            assertThat(eva.read(FILES + "eva/old") + eva.read(FILES + "eva/new"))
+                    .isEqualToIgnoringWhitespace("oldnew");
             assertThat(storage("eva")).containsExactly("servers", "suspended");
             assertThat(kinds(eva)).containsExactly("storage-policy", "store");
             assertThat(eva.json("PUT", STORAGE + "eva/policy", "Location", "clouds", "Copies", 1).status())

@@ -49,7 +49,7 @@ class PrivateFilesTest {
 
     @Test
     void a_private_file_is_stored_encrypted_and_read_in_any_range() {
-        for (int size : new int[] {1_000, 65_536, 200_003}) {
+        for (int size : new int[] {4_097, 65_536, 200_003}) {
             byte[] data = random(size);
             Reply put = ada.put(FILES + "ada/diary", data);
 
@@ -70,7 +70,7 @@ class PrivateFilesTest {
         TestClient zoe = invite(admin, "zoe");
         zoe.ok("PUT", "/api/drive/account/spaces/zoe", "IsCompressed", true);
         int mib = 1 << 20;
-        for (int size : new int[] {0, 1, mib, 3 * mib + 5}) {
+        for (int size : new int[] {0, 1, 4_097, mib, 3 * mib + 5}) {
             byte[] data = new byte[size];
             for (int at = 0; at < size; at += 31) {
                 data[at] = (byte) ThreadLocalRandom.current().nextInt();

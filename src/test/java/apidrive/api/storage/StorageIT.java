@@ -6,6 +6,7 @@ import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.chunked;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -96,7 +97,7 @@ class StorageIT {
         String settings = "/api/drive/account/spaces/finn";
         finn.ok("PUT", settings, "Copies", 1);  // the space is empty, so this leaves no trace
         finn.ok("PUT", settings, "Copies", null);
-        finn.write(FILES + "finn/a", "a");
+        finn.write(FILES + "finn/a", chunked("a"));
 
         finn.ok("PUT", settings, "Copies", 5);
         assertThat(onFiveServers.status("finn", caller).summary())
@@ -104,7 +105,7 @@ class StorageIT {
                         + "All files survive the loss of any 2 servers.");
 
         finn.ok("PUT", settings, "Copies", 1);
-        finn.write(FILES + "finn/b", "b");
+        finn.write(FILES + "finn/b", chunked("b"));
         finn.ok("PUT", settings, "Copies", 3);
         assertThat(onFiveServers.status("finn", caller).summary()).endsWith("Some files have no spare copy.");
     }

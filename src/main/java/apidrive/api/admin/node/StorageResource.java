@@ -1,13 +1,12 @@
 package apidrive.api.admin.node;
 
-import java.util.function.Supplier;
-
 import apidrive.api.admin.CachedQuery;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.InlineUsageJob;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.object.ObjectPins;
 import jakarta.ws.rs.GET;
@@ -18,16 +17,16 @@ import jakarta.ws.rs.Produces;
 @Path("/api/admin/storage")
 @Produces(Format.JSON_TYPE)
 public final class StorageResource {
-    private final Supplier<Capacity> capacity;
+    private final InlineUsageJob inline;
     private final CachedQuery<Long> damaged;
     private final CachedQuery<Long> uploads;
     private final DirectoryConnection directory;
     private final DatabaseStatistics statistics;
     private final Disk disk;
 
-    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins,
+    public StorageResource(InlineUsageJob inline, Database database, ObjectPins pins,
             DirectoryConnection directory, Disk disk) {
-        this.capacity = capacity;
+        this.inline = inline;
         this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
         this.uploads = new CachedQuery<>(pins::countUploads);
         this.directory = directory;
@@ -37,9 +36,9 @@ public final class StorageResource {
 
     @GET
     public Document storage() {
-        Capacity room = capacity.get();
+        Capacity room = inline.capacity();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
-                .with("DamagedChunks", damaged.result())
+                .with("DamagedChunks", damaged.result() + inline.damaged())
                 .with("Uploads", directory.isUp() ? uploads.result() : null)
                 .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
     }

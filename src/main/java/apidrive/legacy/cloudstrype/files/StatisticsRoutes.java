@@ -22,7 +22,7 @@ record StatisticsRoutes(FilesParts parts) {
     private Answer ownClouds(Call call) {
         StorageReport report = parts.storage().status(call.account(), call.caller()).report();
         List<Document> clouds = new ArrayList<>();
-        long used = report.chunkBytes();
+        long used = report.chunkBytes() + report.inlineBytes();
         long chunks = report.chunks();
         for (StorageReport.Share share : report.stores()) {
             if (share.store().address().kind() == StoreKind.SERVER) {

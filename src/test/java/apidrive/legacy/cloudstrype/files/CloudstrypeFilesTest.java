@@ -8,6 +8,7 @@ import static apidrive.legacy.cloudstrype.CloudstrypeRequests.upload;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.chunked;
 import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -299,14 +300,14 @@ class CloudstrypeFilesTest {
         upload(cleo, "/b", "x");
 
         assertThat(cleo.get("clouds/").text())
-                .isEqualTo("[{\"name\":\"API Drive\",\"size\":65536000,\"used\":70001,\"chunks\":3}]");
+                .isEqualTo("[{\"name\":\"API Drive\",\"size\":65536000,\"used\":70001,\"chunks\":2}]");
         assertThat(TestClient.of(node).read("/api/v1/clouds/any/path?format=json"))
                 .matches("\\[\\{\"name\":\"API Drive\",\"size\":65536000,\"used\":\\d+,\"chunks\":\\d+}]");
     }
 
     @Test
     void serves_repeated_reads_from_the_cache() {
-        String chunk = CHUNK + ada.put(CHUNK, HELLO).one("chunk_id");
+        String chunk = CHUNK + ada.put(CHUNK, chunked("cached")).one("chunk_id");
         String before = cacheHits();
 
         IntStream.range(0, 4).forEach(read -> ada.get(chunk).is(200));
@@ -316,7 +317,7 @@ class CloudstrypeFilesTest {
 
     @Test
     void fsck_finds_an_older_version_whose_bytes_are_missing() {
-        String sha1 = upload(ada, "/checked", "soon lost").one("sha1");
+        String sha1 = upload(ada, "/checked", chunked("soon lost")).one("sha1");
         upload(ada, "/checked", "current");
         TestClient admin = administrator(node).under("/api/v1/me/");
         assertThat(post(admin, "/api/admin/fsck", "{'Part': 'files'}").all("Findings")).isEmpty();
