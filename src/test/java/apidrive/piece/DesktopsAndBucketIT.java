@@ -2,6 +2,7 @@ package apidrive.piece;
 
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.allowStores;
+import static apidrive.testing.TestFiles.chunked;
 import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -58,7 +59,7 @@ class DesktopsAndBucketIT {
         files = new StoredFiles(ada, "ada");
         files.put("before-the-policy", random(2 * MIB + 77));
         files.setPolicy("Location", "external", "DataPieces", 2, "ParityPieces", 1);
-        files.put("diary", SECRET.getBytes(UTF_8));
+        files.put("diary", chunked(SECRET).getBytes(UTF_8));
         uploadInParts(random(5 * MIB + 1_000));
         ada.ok("PUT", "/api/drive/account/spaces/ada", "IsCompressed", true);
         files.put("compressed", SECRET.repeat(100_000).getBytes(UTF_8));
@@ -136,7 +137,7 @@ class DesktopsAndBucketIT {
         assertThat(s3.person().status("GET", files.url("diary"))).isEqualTo(403);
         admin.status("DELETE", block);
 
-        assertThat(s3.person().read(files.url("diary"))).isEqualTo(SECRET);
+        assertThat(s3.person().read(files.url("diary"))).isEqualTo(chunked(SECRET));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.chunked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,7 +39,7 @@ import org.openqa.selenium.By;
  */
 class CloudAccountsIT {
     private static final String NEXT = "/account/#storage";
-    private static final String TEXT = "a file in a cloud";
+    private static final String TEXT = chunked("a file in a cloud");
     private static final Map<String, String> SETTINGS = new HashMap<>(TestBucket.SETTINGS);
 
     /** A browser on its way back from a provider. It has the cookie of the request, and none of a session. */
