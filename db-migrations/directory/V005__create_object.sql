@@ -4,7 +4,8 @@ CREATE TABLE directory.object_pin (
     size      bigint      NOT NULL DEFAULT 0,
     uploader  text        NOT NULL,
     stored_at timestamptz NOT NULL,
-    ends_at   timestamptz
+    ends_at   timestamptz,
+    encrypted boolean     NOT NULL DEFAULT false
 );
 
 -- Finds the pins of an object that a client deletes.
@@ -22,6 +23,7 @@ COMMENT ON COLUMN directory.object_pin.uploader IS
 COMMENT ON COLUMN directory.object_pin.stored_at IS 'When the object was stored';
 COMMENT ON COLUMN directory.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';
+COMMENT ON COLUMN directory.object_pin.encrypted IS 'Whether the object is the ciphertext of a private upload';
 
 -- A request that writes to an upload claims it by setting the column writer: a row lock would hold a database
 -- connection for as long as the client sends.
@@ -38,6 +40,9 @@ CREATE TABLE directory.upload (
     tree         bytea       NOT NULL,
     tail         bytea       NOT NULL CHECK (octet_length(tail) < 65536),
     root         uuid,
+    key_hash     bytea       CHECK (octet_length(key_hash) = 32),
+    sha256       bytea       CHECK (octet_length(sha256) = 32),
+    md5          bytea       CHECK (octet_length(md5) = 16),
     pin          uuid,
     uploader     text        NOT NULL,
     is_local     boolean     NOT NULL DEFAULT false,
@@ -48,6 +53,9 @@ CREATE TABLE directory.upload (
 
 -- Finds the uploads that have expired.
 CREATE INDEX upload_by_expiry ON directory.upload (expires_at);
+
+-- Finds the private upload that a client saves as a file.
+CREATE INDEX private_upload_by_root ON directory.upload (root) WHERE key_hash IS NOT NULL;
 
 -- Finds out whether a pin is in use.
 CREATE INDEX upload_by_pin ON directory.upload (pin);
@@ -65,6 +73,9 @@ COMMENT ON COLUMN directory.upload.ack IS 'Copies of a chunk that must be durabl
 COMMENT ON COLUMN directory.upload.tree IS 'The unfinished tree of the chunks received so far';
 COMMENT ON COLUMN directory.upload.tail IS 'Bytes received after the last full chunk';
 COMMENT ON COLUMN directory.upload.root IS 'Id of the root chunk of the object; null: the upload is not complete';
+COMMENT ON COLUMN directory.upload.key_hash IS 'SHA-256 of the key of a complete private upload; otherwise null';
+COMMENT ON COLUMN directory.upload.sha256 IS 'SHA-256 of the plain bytes of a complete private upload';
+COMMENT ON COLUMN directory.upload.md5 IS 'MD5 of the plain bytes of a complete private upload';
 COMMENT ON COLUMN directory.upload.pin IS 'Pin of the chunks; null: the upload is complete';
 COMMENT ON COLUMN directory.upload.uploader IS
     'Account or secret of the uploader, written like the subject of a right';

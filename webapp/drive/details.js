@@ -123,6 +123,9 @@ function about(item) {
 }
 
 function checksums(digests) {
+  if (!digests.Sha256) {  // S3 has uploaded the file in parts
+    return [];
+  }
   return [el('h3', {}, 'Checksums'), el('ul', {}, Object.entries(DIGESTS).filter(([key]) => digests[key])
     .map(([key, name]) => line(name, el('code', { title: digests[key] }, digests[key]),
       copyButton('Copy', name, digests[key]))))];

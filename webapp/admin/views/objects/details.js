@@ -36,7 +36,7 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
       facts([['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`],
         ['Type', object.MediaType], ['Kept', retention(object)],
         ...[['Id (root)', object.Root], ['SHA-1', object.Sha1], ['SHA-256', object.Sha256], ['SHA-512', object.Sha512]]
-          .map(([term, value]) => [term, el('span', { class: 'mono' }, value)])]),
+          .filter(([, value]) => value).map(([term, value]) => [term, el('span', { class: 'mono' }, value)])]),
       el('p', { class: 'hint' }, '“Delete” removes the uploads; files in folders stay. '
         + '“Block” makes both unreadable.'),
       el('div', { class: 'row end' },

@@ -7,14 +7,11 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-import apidrive.common.tree.Label;
-import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 
 /**
@@ -26,7 +23,6 @@ public final class ContentKey {
     static final int BYTES = 32;
 
     private static final String CIPHER = "AES/CTR/NoPadding";
-    private static final String ENCRYPTED = "application/x-apidrive-encrypted";
     private static final int BLOCK = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -60,18 +56,9 @@ public final class ContentKey {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** The label of a private upload's object. It includes a hash of the key, so that a wrong key is detected. */
-    public Label label() {
-        return Label.of(ENCRYPTED + "; key-hash=" + Digest.of(bytes), null);
-    }
-
-    /** Throws MALFORMED unless the object was encrypted with this key, or is not encrypted and there is no key. */
-    public static void requireMatch(Optional<ContentKey> key, StoredObject object) {
-        boolean matches = key.map(contentKey -> contentKey.label().equals(object.label()))
-                .orElse(!object.label().plainType().equals(ENCRYPTED));
-        if (!matches && object.size() >= BLOCK) {  // a tiny ciphertext may equal another object and share its label
-            throw MALFORMED.because("the header Apidrive-Key is missing or does not match this upload");
-        }
+    /** The SHA-256 of the key, by which a wrong key is detected. */
+    public byte[] hash() {
+        return Digest.of(bytes).bytes();
     }
 
     /** Returns a function that decrypts consecutive blocks; the first begins at {@code offset} in the content. */

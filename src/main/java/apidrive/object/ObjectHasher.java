@@ -1,52 +1,56 @@
 package apidrive.object;
 
-import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.stream.Stream;
 
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.wire.Digest;
+import apidrive.common.wire.MultiHasher;
 
-/** Computes the SHA-1, SHA-256 and SHA-512 of an object in one pass. */
+/** Computes the hashes that are kept: SHA-1, SHA-256 and SHA-512 of public bytes, MD5 and SHA-256 of private ones. */
 public final class ObjectHasher {
-    private final MessageDigest sha1;
-    private final MessageDigest sha256;
-    private final MessageDigest sha512;
-    private long bytes;
+    private final MultiHasher hasher;
+    private final boolean isPrivate;
 
+    /** A hasher for public bytes. */
     public ObjectHasher() {
-        this(Digest.begin("SHA-1"), Digest.begin("SHA-256"), Digest.begin("SHA-512"), 0);
+        this(new MultiHasher(), false);
+        Stream.of("SHA-1", "SHA-256", "SHA-512").map(Digest::begin).forEach(hasher::add);
     }
 
-    private ObjectHasher(MessageDigest sha1, MessageDigest sha256, MessageDigest sha512, long bytes) {
-        this.sha1 = sha1;
-        this.sha256 = sha256;
-        this.sha512 = sha512;
-        this.bytes = bytes;
+    private ObjectHasher(MultiHasher hasher, boolean isPrivate) {
+        this.hasher = hasher;
+        this.isPrivate = isPrivate;
+    }
+
+    /** Returns a hasher for the plain bytes of a private file. It sees all bytes that {@code shared} gets. */
+    public static ObjectHasher ofPrivate(MultiHasher shared) {
+        Stream.of("MD5", "SHA-256").map(Digest::begin).forEach(shared::add);
+        return new ObjectHasher(shared, true);
     }
 
     public void update(byte[] data) {
-        sha1.update(data);
-        sha256.update(data);
-        sha512.update(data);
-        bytes += data.length;
+        hasher.update(data, 0, data.length);
     }
 
     /** Returns the number of bytes so far. */
     public long bytes() {
-        return bytes;
+        return hasher.bytes();
     }
 
     /** Returns an independent copy of the current state. */
     public ObjectHasher copy() {
-        try {
-            return new ObjectHasher((MessageDigest) sha1.clone(), (MessageDigest) sha256.clone(),
-                    (MessageDigest) sha512.clone(), bytes);
-        } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("Java cannot copy its digests", e);
-        }
+        return new ObjectHasher(hasher.copy(), isPrivate);
     }
 
-    /** Returns the digests of all bytes. The hasher must not be used afterwards. */
+    /** Returns the digests of all bytes. No bytes may follow. */
     public ObjectDigests digests() {
-        return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
+        return isPrivate ? ObjectDigests.ofSha256(hasher.digest("SHA-256"))
+                : ObjectDigests.of(hasher.digest("SHA-1"), hasher.digest("SHA-256"), hasher.digest("SHA-512"));
+    }
+
+    /** Returns the MD5 of private bytes in lower-case hexadecimal digits. No bytes may follow. */
+    public String md5() {
+        return HexFormat.of().formatHex(hasher.digest("MD5"));
     }
 }

@@ -4,19 +4,19 @@ import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.Adler32;
 
 import apidrive.common.tree.ObjectDigests;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.MultiHasher;
 import apidrive.directory.FileVersion;
-import com.google.common.hash.HashCode;
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
 
@@ -28,24 +28,26 @@ final class Checksums {
     private static final String HEADER = "OC-Checksum";
     private static final String NAMESPACE = "http://owncloud.org/ns";
     private static final String ADLER32 = "ADLER32";
-    @SuppressWarnings("deprecation")  // the client chooses the algorithm, and only against accidents
-    private static final Map<String, HashFunction> ALGORITHMS = Map.of(
-            "MD5", Hashing.md5(), "SHA1", Hashing.sha1(), "SHA256", Hashing.sha256(), ADLER32, Hashing.adler32());
+    /** The names in Java of the algorithms other than Adler-32. */
+    private static final Map<String, String> ALGORITHMS = Map.of("MD5", "MD5", "SHA1", "SHA-1", "SHA256", "SHA-256");
 
-    private record Check(Hasher hasher, String expected) {
-    }
+    private final Map<String, String> expected = new HashMap<>();
+    private final MultiHasher hasher;
+    private final Adler32 adler = new Adler32();
 
-    private final Map<String, Check> checks = new HashMap<>();
-
-    /** Throws MALFORMED. */
-    Checksums(HttpServletRequest request) {
+    /** {@code hasher} gets the bytes of the body. Throws MALFORMED. */
+    Checksums(HttpServletRequest request, MultiHasher hasher) {
+        this.hasher = hasher;
         for (String checksum : Objects.requireNonNullElse(request.getHeader(HEADER), "").split(" ")) {
             String[] parts = checksum.toUpperCase(Locale.ROOT).split(":", 2);
             if (parts.length < 2 && !checksum.isEmpty()) {
                 throw MALFORMED.because(HEADER + " must have the form SHA1:hex");
             }
             if (ALGORITHMS.containsKey(parts[0])) {
-                checks.put(parts[0], new Check(ALGORITHMS.get(parts[0]).newHasher(), parts[1]));
+                hasher.add(Digest.begin(ALGORITHMS.get(parts[0])));
+            }
+            if (ALGORITHMS.containsKey(parts[0]) || parts[0].equals(ADLER32)) {
+                expected.put(parts[0], parts[1]);
             }
         }
     }
@@ -64,18 +66,19 @@ final class Checksums {
     }
 
     void update(byte[] bytes, int offset, int length) {
-        checks.values().forEach(check -> check.hasher().putBytes(bytes, offset, length));
+        if (expected.containsKey(ADLER32)) {
+            adler.update(bytes, offset, length);
+        }
     }
 
     /** Call this after the last byte. Throws DIGEST_MISMATCH. */
     void verify() {
-        checks.forEach((algorithm, check) -> {
-            HashCode hash = check.hasher().hash();
-            String actual = algorithm.equals(ADLER32) ? Integer.toHexString(hash.asInt()) : hash.toString();
-            if (!check.expected().matches("(?i)0*" + actual)) {  // clients differ in whether they pad an Adler-32
+        expected.forEach((algorithm, value) -> {
+            String actual = algorithm.equals(ADLER32) ? Long.toHexString(adler.getValue())
+                    : HexFormat.of().formatHex(hasher.digest(ALGORITHMS.get(algorithm)));
+            if (!value.matches("(?i)0*" + actual)) {  // clients differ in whether they pad an Adler-32
                 throw DIGEST_MISMATCH.because("these bytes have the checksum " + algorithm + ":" + actual);
             }
         });
-        checks.clear();
     }
 }

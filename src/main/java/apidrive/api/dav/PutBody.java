@@ -4,7 +4,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 
-import apidrive.common.wire.BulkInput;
+import apidrive.common.wire.HashingStream;
+import apidrive.http.LazyBody;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -12,22 +13,20 @@ import jakarta.servlet.http.HttpServletRequest;
  * of bytes arrives, as behind a proxy that drops such bodies, reading throws MALFORMED and the file is unchanged.
  * Reading throws DIGEST_MISMATCH if the bytes do not match their {@link Checksums}.
  */
-final class PutBody extends BulkInput {
+final class PutBody extends HashingStream {
     private static final String EXPECTED_LENGTH = "X-Expected-Entity-Length";
 
-    private final HttpServletRequest http;
     private final long length;
     private final Checksums checksums;
-    private long received;
 
     /** Throws MALFORMED. */
     PutBody(HttpServletRequest http) {
+        super(new LazyBody(http));
         String expected = http.getHeader(EXPECTED_LENGTH);
         if (expected != null && !expected.matches("\\d{1,18}")) {
             throw MALFORMED.because(EXPECTED_LENGTH + " is not a number");
         }
-        this.http = http;
-        this.checksums = new Checksums(http);
+        this.checksums = new Checksums(http, hasher());
         this.length = expected == null ? http.getContentLengthLong() : Long.parseLong(expected);
     }
 
@@ -36,11 +35,10 @@ final class PutBody extends BulkInput {
         return length;
     }
 
-    /** Opens the body only now, after the rights were checked, because Jetty then sends 100 Continue. */
     @Override
     protected int readSome(byte[] into, int offset, int count) throws IOException {
-        int read = http.getInputStream().read(into, offset, count);
-        received += Math.max(0, read);
+        int read = super.readSome(into, offset, count);
+        long received = hasher().bytes();
         if (length >= 0 && (read < 0 ? received < length : received > length)) {
             throw MALFORMED.because("the body does not have the announced " + length + " bytes");
         }

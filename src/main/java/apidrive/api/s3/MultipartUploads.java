@@ -6,8 +6,8 @@ import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,12 +27,12 @@ import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.tree.Label;
+import apidrive.common.wire.HashingStream;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
-import com.google.common.base.Suppliers;
 
 /** Starts and aborts multipart uploads, and stores and lists their parts. */
 record MultipartUploads(S3Storage storage, S3Call call) {
@@ -96,9 +96,10 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Multipart upload = unfinished();
         Optional<String> algorithm = upload.settings().checksumAlgorithm();
         Optional<MessageDigest> checksum = algorithm.map(name -> ChecksumAlgorithm.valueOf(name).begin());
-        InputStream summed = checksum.isEmpty() ? bytes : new DigestInputStream(bytes, checksum.get());
-        Supplier<Map<String, String>> sums = checksum.isEmpty() ? sentChecksum
-                : Suppliers.memoize(() -> Map.of(algorithm.get(), MultipartChecksum.text(checksum.get())));
+        HashingStream summed = HashingStream.of(bytes);
+        checksum.ifPresent(summed.hasher()::add);
+        Supplier<Map<String, String>> sums = checksum.isEmpty() ? sentChecksum : () -> Map.of(algorithm.get(),
+                Base64.getEncoder().encodeToString(summed.hasher().digest(checksum.get().getAlgorithm())));
         return call.drive().parts().write(new Destination<>(call.space(),
                 () -> storage.multiparts().room(upload, call.caller(), number),
                 draft -> storage.multiparts().putPart(upload, call.caller(), number, draft, sums.get())),

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import apidrive.client.cli.Progress;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.backup.BackupCatalog;
@@ -101,7 +102,9 @@ final class ChunkRestore {
         Segment first = point.read(item.key(), 0);
         int copies = IntStream.of(first.copies(), item.copies()).filter(count -> count > 0).findFirst()
                 .orElse(defaultCopies);
-        ObjectChunker chunker = new ObjectChunker(sink(item, copies), new ObjectHasher(), ObjectChunker.State.EMPTY);
+        ObjectHasher hasher = new ObjectHasher();
+        ObjectChunker chunker = new ObjectChunker(sink(item, copies), item.isPublic() ? hasher::update : leaf -> { },
+                ObjectChunker.State.EMPTY);
         for (int number = 0; number < Segment.count(first.itemBytes()); number++) {
             byte[] data = (number == 0 ? first : point.read(item.key(), number)).data();
             chunker.readFrom(new ByteArrayInputStream(data), data.length);
@@ -110,7 +113,8 @@ final class ChunkRestore {
             bytes += data.length;
         }
         boolean isSame = item.root().isEmpty() ? Arrays.equals(chunker.state().tree(), item.tree())
-                : chunker.finish(first.label(), digests -> { }).id().equals(item.root().get());
+                : chunker.finish(first.label(), () -> item.isPublic() ? hasher.digests() : ObjectDigests.NONE).id()
+                        .equals(item.root().get());
         if (!isSame) {
             throw DIGEST_MISMATCH.because("the bytes in the backup are not those that the directory names");
         }

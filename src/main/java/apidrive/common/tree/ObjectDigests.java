@@ -1,6 +1,7 @@
 package apidrive.common.tree;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,8 +56,8 @@ public record ObjectDigests(Optional<String> sha1, Optional<String> sha256, Opti
                 Optional.of(HexFormat.of().formatHex(hash) + "-" + parts));
     }
 
-    /** Hashes a whole object. */
-    static ObjectDigests of(byte[] data) {
+    /** Hashes a whole public object. */
+    public static ObjectDigests of(byte[] data) {
         return of(Digest.begin("SHA-1").digest(data), Digest.begin("SHA-256").digest(data),
                 Digest.begin("SHA-512").digest(data));
     }
@@ -79,9 +80,10 @@ public record ObjectDigests(Optional<String> sha1, Optional<String> sha256, Opti
                 : HexFormat.of().parseHex(sha1.orElseThrow() + sha256.orElseThrow() + sha512.orElseThrow());
     }
 
-    /** Reads the digests of public bytes in the form of {@link #bytes}. */
+    /** Reads {@link #bytes}. */
     static ObjectDigests read(ByteBuffer from) {
-        return of(next(from, SHA1_BYTES), next(from, SHA256_BYTES), next(from, SHA512_BYTES));
+        ObjectDigests digests = of(next(from, SHA1_BYTES), next(from, SHA256_BYTES), next(from, SHA512_BYTES));
+        return Arrays.equals(digests.bytes(), NONE.bytes()) ? NONE : digests;
     }
 
     private static byte[] next(ByteBuffer from, int length) {

@@ -24,7 +24,7 @@ import apidrive.common.wire.Digest;
  *   4        number of children
  *   8        bytes of the object below this node
  *   8        zeros
- * 116        root only: SHA-1, SHA-256 and SHA-512 of the whole object
+ * 116        root only: SHA-1, SHA-256 and SHA-512 of the whole object; zeros if it is encrypted
  *  32        per child: the SHA-256 of its chunk, from which its id is derived
  * </pre>
  *
@@ -68,14 +68,13 @@ public final class TreeNode {
 
     /**
      * Returns the root of the object that a chunk identifies. A plain chunk is an object by itself and gets a root
-     * that exists only in memory. Throws MALFORMED for an inner node.
+     * that exists only in memory, without digests. Throws MALFORMED for an inner node.
      */
     public static TreeNode root(TreeShape shape, Chunk chunk) {
         if (isNode(chunk.data())) {
             return decodeRoot(shape, chunk.data());
         }
-        return new TreeNode(shape, 1, chunk.size(), Optional.of(ObjectDigests.of(chunk.data())),
-                chunk.digest().bytes());
+        return new TreeNode(shape, 1, chunk.size(), Optional.of(ObjectDigests.NONE), chunk.digest().bytes());
     }
 
     /** Decodes a root, whose claimed object size is untrusted; throws MALFORMED for any other bytes. */

@@ -25,18 +25,19 @@ public final class BackupCatalog {
     private static final int FETCH_ROWS = 1_000;
     /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
     private static final String ITEMS = """
-            SELECT DISTINCT ON (key) key, pin, content, digest, root, tree, size, copies
+            SELECT DISTINCT ON (key) key, pin, content, digest, root, tree, size, copies, is_public
               FROM (SELECT content AS key, content AS pin, content, root AS digest, NULL::uuid AS root,
-                           ''::bytea AS tree, CASE WHEN multipart_tag IS NULL THEN size END AS size, copies
+                           ''::bytea AS tree, CASE WHEN multipart_tag IS NULL THEN size END AS size, copies,
+                           aes_key IS NULL AS is_public
                       FROM directory.content JOIN directory.space USING (space) WHERE inline IS NULL
                      UNION ALL
-                    SELECT pin, pin, COALESCE(content, pin), root, NULL, '', size, copies
+                    SELECT pin, pin, COALESCE(content, pin), root, NULL, '', size, copies, false
                       FROM directory.part JOIN directory.space USING (space)
                      UNION ALL
-                    SELECT pin, pin, pin, NULL, root, '', NULL, NULL FROM directory.object_pin
+                    SELECT pin, pin, pin, NULL, root, '', NULL, NULL, NOT encrypted FROM directory.object_pin
                      UNION ALL
                     SELECT encode(substr(sha256(uuid_send(pin) || tree), 1, 16), 'hex')::uuid, pin, pin, NULL, NULL,
-                           tree, received, copies
+                           tree, received, copies, false
                       FROM directory.upload WHERE pin IS NOT NULL AND received > octet_length(tail)) AS item
              ORDER BY key""";
 
@@ -77,6 +78,6 @@ public final class BackupCatalog {
                 : Optional.ofNullable(row.getObject("root", UUID.class)).map(ChunkId::new);
         return new CatalogItem(row.getObject("key", UUID.class), row.getObject("pin", UUID.class),
                 row.getObject("content", UUID.class), root, row.getBytes("tree"), row.getLong("size"),
-                row.getInt("copies"));
+                row.getInt("copies"), row.getBoolean("is_public"));
     }
 }

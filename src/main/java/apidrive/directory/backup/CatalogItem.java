@@ -18,9 +18,10 @@ import apidrive.common.wire.ChunkId;
  * @param tree    the state of an upload's unfinished tree; no bytes for other items
  * @param bytes   about how many bytes are stored; 0 if the directory does not know
  * @param copies  the copies that its space or upload asks for; 0 for the default
+ * @param isPublic whether the item is a complete object that is not encrypted; only then its root has hashes
  */
 public record CatalogItem(UUID key, UUID pin, UUID content, Optional<ChunkId> root, byte[] tree, long bytes,
-        int copies) {
+        int copies, boolean isPublic) {
     /** An unfinished tree has up to four nodes of 64 KiB, in base64. */
     public static final int MAX_LINE_BYTES = 400_000;
 
@@ -32,7 +33,7 @@ public record CatalogItem(UUID key, UUID pin, UUID content, Optional<ChunkId> ro
             String[] fields = line.split(" ", -1);
             return new CatalogItem(UUID.fromString(fields[0]), UUID.fromString(fields[1]), UUID.fromString(fields[2]),
                     ChunkId.parse(fields[3]), Base64.getDecoder().decode(fields[4]), Long.parseLong(fields[5]),
-                    Integer.parseInt(fields[6]));
+                    Integer.parseInt(fields[6]), Boolean.parseBoolean(fields[7]));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw MALFORMED.because("this is not a line of a backup's catalog", e);
         }
@@ -41,7 +42,7 @@ public record CatalogItem(UUID key, UUID pin, UUID content, Optional<ChunkId> ro
     /** The item as one line of ASCII, without the line's end. */
     public String line() {
         return key + " " + pin + " " + content + " " + root.map(ChunkId::toString).orElse(NONE) + " "
-                + Base64.getEncoder().encodeToString(tree) + " " + bytes + " " + copies;
+                + Base64.getEncoder().encodeToString(tree) + " " + bytes + " " + copies + " " + isPublic;
     }
 
     /** Returns words for an operator: {@code path}, or the item's id if it belongs to no file and that is empty. */

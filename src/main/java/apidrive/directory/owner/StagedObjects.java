@@ -15,6 +15,8 @@ import apidrive.directory.Precondition;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
+import apidrive.object.ContentKey;
+import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
 import apidrive.object.owner.OwnerUsage;
 
@@ -38,6 +40,11 @@ public final class StagedObjects {
     public StagedObjects(Directory directory, Database database) {
         this.directory = directory;
         this.database = database;
+    }
+
+    /** Returns the hashes of a private upload. Throws like {@link PrivateUpload#get}. */
+    public PrivateUpload privateUpload(ChunkId root, ContentKey key) {
+        return database.inSnapshot(connection -> PrivateUpload.get(connection, root, key));
     }
 
     /** Checks like {@link Directory#requirePut}, and returns the room that is left once the object is deleted. */

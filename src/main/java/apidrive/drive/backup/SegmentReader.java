@@ -40,7 +40,7 @@ public final class SegmentReader {
         }
         ChunkId root = item.root().get();
         try {
-            OpenObject object = objects.open(root);
+            OpenObject object = item.isPublic() ? objects.open(root) : objects.openTree(root);
             Document details = number > 0 ? new Document()
                     : Segment.details(object.object().label(), chunks.retrieve(root).copies());
             return read(item, number, new StoredBytes(object.object().size(), object::openRange), details);

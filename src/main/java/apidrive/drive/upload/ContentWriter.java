@@ -5,9 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.io.SequenceInputStream;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -16,7 +13,7 @@ import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
-import apidrive.common.wire.Digest;
+import apidrive.common.wire.HashingStream;
 import apidrive.directory.FilePath;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
@@ -26,6 +23,8 @@ import apidrive.directory.right.Caller;
 import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
+import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
 import apidrive.object.owner.Reservation;
 import apidrive.object.read.InlineBytes;
@@ -59,30 +58,31 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         admitPin(destination.space());
-        InputStream bytes = new QuotaStream(upload.bytes(), room);
+        HashingStream body = HashingStream.of(upload.bytes());
+        InputStream bytes = new QuotaStream(body, room);
         if (FilePath.isPublic(destination.space())) {
             try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
                 return services.writer().write(reserved.count(bytes), upload.condition(), upload.label(), writeConcern,
                         limit.admit(), committer(destination, upload, Optional::empty));
             }
         }
+        ObjectHasher hasher = ObjectHasher.ofPrivate(body.hasher());
         if (mayBeInline) {
             byte[] first = services.writer().readFirst(bytes, InlineBytes.MAX_BYTES + 1);
             boolean isWhole = first.length <= InlineBytes.MAX_BYTES;
             if (isWhole && services.inline().tryAdd(first.length)) {
-                return writeInline(destination, upload, first);
+                return writeInline(destination, upload, first, hasher);
             }
             bytes = isWhole ? new ByteArrayInputStream(first) : prepend(first, bytes);
         }
         SpaceSettings settings = services.directory().settings(destination.space());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
-        MessageDigest md5 = Digest.begin("MD5");
         Owner space = Owner.ofSpace(destination.space());
         try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room,
                 Suppliers.memoize(() -> services.directory().quota(destination.space())))) {
-            return services.writer().writeEncrypted(new DigestInputStream(reserved.count(bytes), md5), encoding,
+            return services.writer().writeEncrypted(reserved.count(bytes), hasher, encoding,
                     upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
-                    committer(destination, upload, () -> Optional.of(privateContent(encoding, md5))));
+                    committer(destination, upload, () -> Optional.of(new PrivateContent(encoding, hasher.md5()))));
         }
     }
 
@@ -100,13 +100,13 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     }
 
     /** The bytes are not compressed: that would save little, and could make them longer. */
-    private <T> T writeInline(Destination<T> destination, Upload upload, byte[] plain) {
+    private <T> T writeInline(Destination<T> destination, Upload upload, byte[] plain, ObjectHasher hasher) {
         limit.admit().run();
         ContentKey key = ContentKey.random();
         InlineBytes encrypted = new InlineBytes(key.encrypt(plain));
-        StoredObject object = services.writer().describe(plain, encrypted, upload.condition(), upload.label());
+        StoredObject object = services.writer().describe(hasher, encrypted, upload.condition(), upload.label());
         PrivateContent content = new PrivateContent(new ContentEncoding(key, false),
-                HexFormat.of().formatHex(Digest.begin("MD5").digest(plain)), Optional.of(encrypted));
+                hasher.md5(), Optional.of(encrypted));
         return destination.commit().apply(new VersionDraft(services.directory().newPin(), object,
                 Optional.of(content), upload.metadata(), upload.stat()));
     }
@@ -114,23 +114,22 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     /** Pins the chunks of an existing object; stores its bytes again only if the space needs another form. */
     public <T> T writeFromObject(Destination<T> destination, ChunkId root, Optional<ContentKey> key, Upload upload)
             throws IOException {
-        OpenObject stored = services.reader().open(root);
+        OpenObject stored = key.isPresent() ? services.reader().openTree(root) : services.reader().open(root);
         long size = stored.object().size();
         requireRoom(destination.room().getAsLong(), size);
         admitPin(destination.space());
-        MessageDigest md5 = Digest.begin("MD5");
-        OpenObject plain = services.writer().openPlaintext(stored, key, upload.condition(), data -> {
-            limit.admit().run();
-            md5.update(data);
-        });
+        Optional<PrivateUpload> hashes = key.map(secret -> services.staged().privateUpload(root, secret));
+        OpenObject plain = hashes.map(found -> stored.decrypted(key.get(), found.digests())).orElse(stored);
+        if (key.isEmpty()) {
+            services.writer().requireStored(stored.object());
+        }
+        services.writer().require(plain.object().digests(), upload.condition());
         SpaceSettings settings = services.directory().settings(destination.space());
         boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed() && !mayBeInline(destination, size);
         if (isDefault && FilePath.isPublic(destination.space()) == key.isEmpty()) {
-            if (key.isEmpty()) {  // otherwise hashing has counted each chunk
-                LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());
-            }
+            LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());
             return services.pinner().pinAndCommit(plain, upload.label(), committer(destination, upload,
-                    () -> key.map(secret -> privateContent(new ContentEncoding(secret, false), md5))));
+                    () -> hashes.map(all -> new PrivateContent(new ContentEncoding(key.get(), false), all.md5()))));
         }
         try (RangeReader all = plain.openRange(0, size)) {
             return write(destination, new Upload(all.stream(), size, upload.label(), upload.metadata(),
@@ -147,10 +146,6 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     /** The copies that the client asked for; otherwise those of the space; otherwise those of the node. */
     WriteConcern writeConcern(SpaceSettings settings) {
         return settings.copies().map(writeConcern::withDefault).orElse(writeConcern);
-    }
-
-    private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {
-        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()));
     }
 
     private <T> ObjectCommitter<T> committer(Destination<T> destination, Upload upload,

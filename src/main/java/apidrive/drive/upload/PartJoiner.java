@@ -2,7 +2,6 @@ package apidrive.drive.upload;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
+import apidrive.common.wire.HashingStream;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.s3.Multipart;
@@ -20,6 +20,7 @@ import apidrive.directory.s3.Multiparts;
 import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
 import apidrive.object.PartList;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.UploadPreconditions;
@@ -54,9 +55,9 @@ public final class PartJoiner {
             return commit.apply(new VersionDraft(pin, file, Optional.of(content), settings.metadata()));
         });
         WriteConcern writeConcern = contents.writeConcern(services.directory().settings(upload.key().space()));
-        InputStream list = new ByteArrayInputStream(PartList.encode(objects(chosen)));
-        return services.writer().writeEncrypted(list, encoding, UploadPreconditions.NONE, Label.NONE, writeConcern,
-                contents.limit().admit(), committer);
+        HashingStream list = HashingStream.of(new ByteArrayInputStream(PartList.encode(objects(chosen))));
+        return services.writer().writeEncrypted(list, ObjectHasher.ofPrivate(list.hasher()), encoding,
+                UploadPreconditions.NONE, Label.NONE, writeConcern, contents.limit().admit(), committer);
     }
 
     private static ObjectDigests digests(Multiparts.WithParts chosen) {

@@ -71,7 +71,7 @@ final class TreeScan {
         add(pinned, pinned.root(), "the root");
         last = pinned.root();
         try {
-            OpenObject object = reader.open(pinned.root());
+            OpenObject object = reader.openTree(pinned.root());
             long count = (object.object().size() + SHAPE.leafBytes() - 1) / SHAPE.leafBytes();
             long next = add(pinned, object, first, count);
             return next == count ? end : new TreeCursor(next, Optional.of(pinned.root()), cursor.after());

@@ -78,7 +78,7 @@ public final class ObjectReader {
      * Opens an object like {@link #open(StoredObject)}, and verifies this hash of its bytes like {@link #openByHash}.
      */
     public OpenObject open(StoredObject object, String hash) {
-        return verified.withVerification(open(object), hash);
+        return verified.withVerification(open(object, chunk -> ObjectDigests.of(chunk.data())), hash);
     }
 
     /**
@@ -86,16 +86,18 @@ public final class ObjectReader {
      * reading a chunk.
      */
     public OpenObject open(ChunkId id) {
-        return open(id, root -> label(id));
+        return open(id, chunk -> ObjectDigests.of(chunk.data()),
+                digests -> digests.equals(ObjectDigests.NONE) ? Label.NONE : label(id));
     }
 
-    /** Opens an object described by the directory or a peer. Throws OBJECT_NOT_FOUND or any chunk read error. */
+    /** Opens an object like {@link #open(ChunkId)}, but neither hashes it nor looks for its label. */
+    public OpenObject openTree(ChunkId id) {
+        return open(id, chunk -> ObjectDigests.NONE, digests -> Label.NONE);
+    }
+
+    /** Opens a public object that the directory describes. Throws OBJECT_NOT_FOUND or any chunk read error. */
     public OpenObject open(StoredObject object) {
-        OpenObject open = open(object.id(), root -> object.label());
-        if (!open.object().equals(object.withUploader(""))) {
-            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
-        }
-        return open;
+        return open(object, chunk -> object.digests());
     }
 
     /**
@@ -109,12 +111,21 @@ public final class ObjectReader {
     /** Opens the bytes of an encrypted object as they are stored. Throws like {@link #open(StoredObject)}. */
     public StoredBytes openStored(Digest root, MovedObjects moved) {
         return moved.open(root).orElseGet(() -> {
-            OpenObject stored = open(ChunkId.of(root), node -> Label.NONE);
+            OpenObject stored = openTree(ChunkId.of(root));
             if (!stored.object().root().equals(root)) {  // the id is only half of the hash
                 throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
             }
             return stored.bytes();
         });
+    }
+
+    /** Returns what the replicas of a root know about its object; empty for ciphertext, or if none answers. */
+    public Optional<StoredObject> find(ChunkId root) {
+        try {
+            return lookup.find(root);
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
     }
 
     /** Opens the full leaves of an unfinished upload; {@code state} is the {@link TreeBuilder#state} of its tree. */
@@ -140,14 +151,25 @@ public final class ObjectReader {
         };
     }
 
-    private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {
+    private OpenObject open(StoredObject object, Function<Chunk, ObjectDigests> ofOnlyChunk) {
+        OpenObject open = open(object.id(), ofOnlyChunk, digests -> object.label());
+        if (!open.object().equals(object.withUploader(""))) {
+            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
+        }
+        return open;
+    }
+
+    /** {@code ofOnlyChunk} returns the digests of an object of one chunk, which has no root to hold them. */
+    private OpenObject open(ChunkId id, Function<Chunk, ObjectDigests> ofOnlyChunk,
+            Function<ObjectDigests, Label> label) {
         GetResult result = chunks.retrieve(List.of(id)).get(id);
         if (result.refusal().filter(CHUNK_NOT_FOUND::equals).isPresent()) {
             throw OBJECT_NOT_FOUND.because("there is no object " + id);
         }
         Chunk chunk = result.orThrow(id).chunk();
         TreeNode root = TreeNode.root(TreeShape.STANDARD, chunk);
-        StoredObject object = new StoredObject(chunk.digest(), root.bytes(), root.digests(), label.apply(root));
+        ObjectDigests digests = TreeNode.isNode(chunk.data()) ? root.digests() : ofOnlyChunk.apply(chunk);
+        StoredObject object = new StoredObject(chunk.digest(), root.bytes(), digests, label.apply(digests));
         ChunkSource source = TreeNode.isNode(chunk.data()) ? chunks
                 : ids -> ids.contains(id) ? Map.of(id, result) : chunks.retrieve(ids);  // the root chunk has all bytes
         return new OpenObject(object, new ChunkTree(source, root, nodes, readAhead, executor));
@@ -157,12 +179,7 @@ public final class ObjectReader {
      * Returns the media type and file name that a client gave; {@link Label#NONE} if no node that answers knows them.
      */
     private Label label(ChunkId id) {
-        return lookup.findLocal(id).map(StoredObject::label).orElseGet(() -> labels.get(id, root -> {
-            try {
-                return lookup.find(root).map(StoredObject::label).orElse(Label.NONE);
-            } catch (ProblemException e) {
-                return Label.NONE;
-            }
-        }));
+        return lookup.findLocal(id).map(StoredObject::label)
+                .orElseGet(() -> labels.get(id, root -> find(root).map(StoredObject::label).orElse(Label.NONE)));
     }
 }

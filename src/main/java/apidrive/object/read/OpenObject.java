@@ -4,11 +4,11 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.Digest;
 import apidrive.object.ContentKey;
-import apidrive.object.ObjectHasher;
 
 /** An object that was found. Gives access to its metadata and bytes. */
 public final class OpenObject {
@@ -63,18 +63,10 @@ public final class OpenObject {
         listener.run();
     }
 
-    /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
-    public OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
-        ObjectHasher hash = new ObjectHasher();
-        StoredBytes plain = bytes().decrypted(key);
-        try (RangeReader all = plain.openRange(0, object.size())) {
-            for (byte[] data = all.next(); data != null; data = all.next()) {
-                observer.accept(data);
-                hash.update(data);
-            }
-        }
-        return new OpenObject(new StoredObject(object.root(), object.size(), hash.digests(), object.label()),
-                plain.ranges(), tree);
+    /** Returns a view of the plain bytes of this encrypted object, which have these digests. */
+    public OpenObject decrypted(ContentKey key, ObjectDigests digests) {
+        return new OpenObject(new StoredObject(object.root(), object.size(), digests, object.label()),
+                bytes().decrypted(key).ranges(), tree);
     }
 
     public StoredObject object() {

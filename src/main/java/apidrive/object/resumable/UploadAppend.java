@@ -17,13 +17,16 @@ import java.util.function.UnaryOperator;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.batch.Client;
+import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
+import apidrive.common.wire.MultiHasher;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
+import apidrive.object.PrivateUpload;
 import apidrive.object.owner.Reservation;
 import apidrive.object.read.ReadAhead;
 import apidrive.object.read.RetryingReader;
@@ -51,14 +54,15 @@ public final class UploadAppend {
     private final LeafSource leafSource;
     private final InstantSource clock;
     private final UnaryOperator<Instant> expiry;
+    private final Optional<ContentKey> key;
     private Instant savedAt;
     private long savedBytes;
     private long savedChunks;
 
-    /** {@code expiry} maps the time of an upload's last write to its expiry time. */
+    /** {@code expiry} maps the time of an upload's last write to its expiry time. A private upload has a key. */
     UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
             ChunkUploader uploader, Reservation reserved, Cache<Digest, ObjectHasher> hashes, LeafSource leafSource,
-            InstantSource clock, UnaryOperator<Instant> expiry) {
+            InstantSource clock, UnaryOperator<Instant> expiry, Optional<ContentKey> key) {
         this.table = table;
         this.claim = claim;
         this.length = length;
@@ -69,15 +73,15 @@ public final class UploadAppend {
         this.leafSource = leafSource;
         this.clock = clock;
         this.expiry = expiry;
+        this.key = key;
         this.savedAt = clock.instant();
         this.savedBytes = claim.row().upload().received();
     }
 
     /** After a failure, the chunks since the last save keep the pin, so they go on counting against the owner. */
-    Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key, ProgressSaver saver)
-            throws IOException {
+    Upload run(InputStream in, Optional<Checksum> checksum, ProgressSaver saver) throws IOException {
         try {
-            return append(in, checksum, key, saver);
+            return append(in, checksum, saver);
         } finally {
             if (uploader.sent() > savedChunks) {
                 long bytes = (uploader.sent() - savedChunks) * Chunk.MAX_BYTES;
@@ -87,13 +91,12 @@ public final class UploadAppend {
         }
     }
 
-    private Upload append(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key, ProgressSaver saver)
-            throws IOException {
+    private Upload append(InputStream in, Optional<Checksum> checksum, ProgressSaver saver) throws IOException {
         UnaryOperator<InputStream> encrypt = plain ->
                 key.map(contentKey -> contentKey.encrypt(plain, claim.row().upload().received())).orElse(plain);
         ObjectHasher hash = restoreHash();
         hashes.put(claim.id(), hash.copy());
-        ObjectChunker chunker = new ObjectChunker(uploader, hash, claim.row().state());
+        ObjectChunker chunker = new ObjectChunker(uploader, leaf -> update(hash, leaf), claim.row().state());
         if (checksum.isPresent()) {
             MessageDigest digest = checksum.get().digest();
             receive(chunker, hash, encrypt.apply(new DigestInputStream(in, digest)), false);
@@ -109,7 +112,8 @@ public final class UploadAppend {
                 body.close();
             }
         }
-        return length.isPresent() && chunker.bytes() == length.getAsLong() ? finish(chunker) : save(chunker, hash);
+        return length.isPresent() && chunker.bytes() == length.getAsLong() ? finish(chunker, hash)
+                : save(chunker, hash);
     }
 
     /** Stores the bytes that the client sends. Throws TOO_LARGE if they go beyond the end of the object. */
@@ -156,12 +160,18 @@ public final class UploadAppend {
         savedBytes = bytes;
     }
 
-    private Upload finish(ObjectChunker chunker) {
-        StoredObject object = chunker.finish(claim.row().label(), digests -> { });
+    private Upload finish(ObjectChunker chunker, ObjectHasher hash) {
+        StoredObject object = chunker.finish(claim.row().label(),
+                () -> key.isPresent() ? ObjectDigests.NONE : hash.digests());
         Upload before = upload(object.size());
         Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(),
                 Optional.of(object.id()));
-        table.finish(claim, upload, object, clock.instant());
+        table.finish(claim, upload, object, clock.instant(), connection -> {
+            if (key.isPresent()) {
+                new PrivateUpload(hash.digests(), hash.md5())
+                        .save(connection, claim.id(), claim.row().pin().orElseThrow(), key.get());
+            }
+        });
         savedChunks = uploader.sent();
         reserved.settle();
         hashes.invalidate(claim.id());
@@ -173,20 +183,26 @@ public final class UploadAppend {
                 Optional.empty());
     }
 
+    /** Hashes the plain bytes of the next leaf. A saved state ends at a leaf, so the request's body will not do. */
+    private void update(ObjectHasher hash, byte[] leaf) {
+        hash.update(key.map(contentKey -> contentKey.decryption(hash.bytes()).apply(leaf)).orElse(leaf));
+    }
+
     /** Returns the hash state after all full leaves so far. Rereads any that the cached state does not cover. */
     private ObjectHasher restoreHash() throws IOException {
         ObjectChunker.State state = claim.row().state();
         long bytes = claim.row().upload().received() - state.tail().length;
         ObjectHasher hash = Optional.ofNullable(hashes.getIfPresent(claim.id()))
                 .filter(cached -> cached.bytes() <= bytes)
-                .map(ObjectHasher::copy).orElseGet(ObjectHasher::new);
+                .map(ObjectHasher::copy)
+                .orElseGet(() -> key.isPresent() ? ObjectHasher.ofPrivate(new MultiHasher()) : new ObjectHasher());
         if (hash.bytes() == bytes) {
             return hash;
         }
         try (ReadAhead leaves = new ReadAhead(leafSource.chunks()::retrieve, storedLeaves(state, hash.bytes(), bytes),
                 leafSource.readAhead(), leafSource.executor())) {
             for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
-                hash.update(next.data());
+                update(hash, next.data());
                 if (isDue(savedBytes)) {
                     hashes.put(claim.id(), hash.copy());
                     checkClaim(savedBytes);

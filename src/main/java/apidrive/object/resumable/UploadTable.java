@@ -150,10 +150,10 @@ final class UploadTable {
     }
 
     /**
-     * Completes the upload, and records the object with its pin, in one transaction. Throws like
-     * {@link #requireCurrent}.
+     * Completes the upload, and records the object with its pin, in one transaction, which ends with {@code after}.
+     * Throws like {@link #requireCurrent}.
      */
-    void finish(Claim claim, Upload upload, StoredObject object, Instant now) {
+    void finish(Claim claim, Upload upload, StoredObject object, Instant now, Database.Step after) {
         database.run(connection -> {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
                     upload.expiresAt(), claim.id().bytes(), claim.writer()));
@@ -163,6 +163,7 @@ final class UploadTable {
             for (long discarded : Sql.rows(connection, DISCARDED, row -> row.getLong(1), claim.id().bytes())) {
                 Sql.run(connection, ADD_TO_OBJECT, discarded, pin);
             }
+            after.on(connection);
         });
     }
 

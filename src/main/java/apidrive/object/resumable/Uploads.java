@@ -115,7 +115,7 @@ public final class Uploads {
         String secret = HexFormat.of().formatHex(random);
         Instant now = clock.instant();
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
-        Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
+        Label stored = UploadMetadata.isPrivate(metadata) ? Label.NONE : label;
         table.create(key(secret), new UploadTable.Row(upload, stored, writeConcern, ObjectChunker.State.EMPTY, now,
                 Optional.of(PinId.create(directory.get())), uploader, owner), connection -> {
                     requireAccess.on(connection);
@@ -171,8 +171,8 @@ public final class Uploads {
                         claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
                 try (Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
                     return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
-                            clock, this::expiry).run(reserved.count(in), checksum, contentKey(secret, before),
-                            writer.saver());
+                            clock, this::expiry, contentKey(secret, before))
+                            .run(reserved.count(in), checksum, writer.saver());
                 }
             }
         } catch (ProblemException failure) {

@@ -8,8 +8,8 @@ import apidrive.common.wire.Chunk;
 /** Receives the chunks of one object from an {@link ObjectChunker}. */
 public interface ChunkSink {
     /**
-     * Begins to store a chunk; {@code object} is present if it is a root. Throws if this chunk or an earlier one could
-     * not be stored.
+     * Begins to store a chunk; {@code object} is present if it is the root of public bytes. Throws if this chunk or an
+     * earlier one could not be stored.
      */
     void put(Chunk chunk, Optional<StoredObject> object);
 

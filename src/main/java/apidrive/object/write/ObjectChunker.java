@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -13,7 +14,6 @@ import apidrive.common.tree.TreeBuilder;
 import apidrive.common.tree.TreeNode;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.wire.Chunk;
-import apidrive.object.ObjectHasher;
 
 /** Builds the tree of an object from its bytes and stores the chunks. Only a few of them are in memory at a time. */
 public final class ObjectChunker {
@@ -29,16 +29,16 @@ public final class ObjectChunker {
 
     private final ChunkSink sink;
     private final TreeBuilder tree;
-    private final ObjectHasher hash;
+    private final Consumer<byte[]> observer;
     private byte[] leaf = new byte[Chunk.MAX_BYTES];
     private int filled;
 
-    /** Resumes from {@code state}. {@code hash} must cover all full leaves so far, and is updated with the rest. */
-    public ObjectChunker(ChunkSink sink, ObjectHasher hash, State state) {
+    /** Resumes from {@code state}. {@code observer} gets the bytes of each further leaf, to hash them. */
+    public ObjectChunker(ChunkSink sink, Consumer<byte[]> observer, State state) {
         this.sink = sink;
         this.tree = new TreeBuilder(TreeShape.STANDARD, node -> sink.put(Chunk.of(node), Optional.empty()),
                 state.tree());
-        this.hash = hash;
+        this.observer = observer;
         System.arraycopy(state.tail(), 0, leaf, 0, state.tail().length);
         this.filled = state.tail().length;
     }
@@ -74,15 +74,16 @@ public final class ObjectChunker {
     }
 
     /**
-     * Stores the remaining chunks, the root last, and returns when all are durable. {@code check} gets the digests
-     * before the root is stored, and throws if the object is refused.
+     * Stores the remaining chunks, the root last, and returns when all are durable. {@code hashes} is called after
+     * the last leaf, and throws if the object is refused. It returns {@link ObjectDigests#NONE} for ciphertext, which
+     * nobody looks up: its replicas store neither hashes nor a label.
      */
-    public StoredObject finish(Label label, Consumer<ObjectDigests> check) {
+    public StoredObject finish(Label label, Supplier<ObjectDigests> hashes) {
         if (tree.bytes() == 0 && filled > 0) {
             byte[] all = Arrays.copyOf(leaf, filled);
             if (!TreeNode.isNode(all)) {
-                hash.update(all);
-                return finish(all, all.length, label, check);
+                observer.accept(all);
+                return finish(all, all.length, label, hashes);
             }
         }
         if (filled > 0) {
@@ -92,16 +93,15 @@ public final class ObjectChunker {
         if (tree.bytes() > Chunk.MAX_BYTES) {
             sink.drain();
         }
-        return finish(null, tree.bytes(), label, check);
+        return finish(null, tree.bytes(), label, hashes);
     }
 
     /** Stores the root. {@code inlineData} is the whole object if it is its own root chunk, otherwise null. */
-    private StoredObject finish(byte[] inlineData, long size, Label label, Consumer<ObjectDigests> check) {
-        ObjectDigests digests = hash.digests();
-        check.accept(digests);
+    private StoredObject finish(byte[] inlineData, long size, Label label, Supplier<ObjectDigests> hashes) {
+        ObjectDigests digests = hashes.get();
         Chunk root = Chunk.of(inlineData == null ? tree.root(digests) : inlineData);
         StoredObject object = new StoredObject(root.digest(), size, digests, label);
-        sink.put(root, Optional.of(object));
+        sink.put(root, digests.equals(ObjectDigests.NONE) ? Optional.empty() : Optional.of(object));
         sink.drain();
         return object;
     }
@@ -110,6 +110,6 @@ public final class ObjectChunker {
         Chunk chunk = Chunk.of(bytes);
         sink.put(chunk, Optional.empty());
         tree.leaf(chunk.digest(), bytes.length);
-        hash.update(bytes);
+        observer.accept(bytes);
     }
 }

@@ -32,7 +32,7 @@ public final class ObjectRewriter {
      * errors of reading and storing chunks. After a failure the caller releases the pin.
      */
     public void rewrite(ChunkId root, UUID pin) {
-        OpenObject object = reader.open(root);
+        OpenObject object = reader.openTree(root);
         StoredChunk top = chunks.retrieve(root);
         ChunkUploader uploader = new ChunkUploader(chunks, chunks.writeConcern(null, null).withDefault(top.copies()),
                 () -> { }, pin, Optional.empty());
@@ -46,7 +46,7 @@ public final class ObjectRewriter {
                 }
             }
             store(page, uploader);
-            uploader.put(top.chunk(), Optional.of(object.object()));
+            uploader.put(top.chunk(), reader.find(root));
             uploader.drain();
         } finally {
             uploader.abandon();

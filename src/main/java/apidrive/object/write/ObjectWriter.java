@@ -27,11 +27,9 @@ import apidrive.common.wire.Digest;
 import apidrive.object.BlockCompression;
 import apidrive.object.BlockStream;
 import apidrive.object.ContentEncoding;
-import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.read.InlineBytes;
 import apidrive.object.read.ObjectLookup;
-import apidrive.object.read.OpenObject;
 
 /** Stores objects of any size from streams. Thread-safe. */
 public final class ObjectWriter {
@@ -63,26 +61,27 @@ public final class ObjectWriter {
      */
     public <T> T write(InputStream in, UploadPreconditions condition, Label label, WriteConcern writeConcern,
             Runnable admission, ObjectCommitter<T> committer) throws IOException {
-        return write(in, writeConcern, admission, committer,
-                chunker -> chunker.finish(label, digests -> require(digests, condition)));
+        ObjectHasher hasher = new ObjectHasher();
+        return write(in, hasher::update, writeConcern, admission, committer,
+                chunker -> chunker.finish(label, () -> require(hasher.digests(), condition)));
     }
 
     /**
      * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code committer} gets the label and
      * the hashes of the plain bytes.
+     *
+     * @param plain hashes the bytes while they are read from {@code in}
      */
-    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, UploadPreconditions condition, Label label,
-            WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer) throws IOException {
-        ObjectHasher plain = new ObjectHasher();
-        InputStream hashed = BlockStream.map(in, data -> {
-            plain.update(data);
-            requireAllowed(plain.bytes(), UploadPreconditions.NONE);
+    public <T> T writeEncrypted(InputStream in, ObjectHasher plain, ContentEncoding encoding,
+            UploadPreconditions condition, Label label, WriteConcern writeConcern, Runnable admission,
+            ObjectCommitter<T> committer) throws IOException {
+        InputStream bytes = !encoding.isCompressed() ? in : BlockCompression.compress(BlockStream.map(in, data -> {
+            requireAllowed(plain.bytes(), UploadPreconditions.NONE);  // the stored bytes may be far fewer
             return data;
-        });
-        InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
-        return write(encoding.key().encrypt(bytes, 0), writeConcern, admission, committer, chunker -> {
-            ObjectDigests digests = plain.digests();
-            StoredObject stored = chunker.finish(Label.NONE, encrypted -> require(digests, condition));
+        }));
+        return write(encoding.key().encrypt(bytes, 0), leaf -> { }, writeConcern, admission, committer, chunker -> {
+            ObjectDigests digests = require(plain.digests(), condition);
+            StoredObject stored = chunker.finish(Label.NONE, () -> ObjectDigests.NONE);
             return new StoredObject(stored.root(), plain.bytes(), digests, label);
         });
     }
@@ -100,50 +99,37 @@ public final class ObjectWriter {
     }
 
     /** Describes a file that is stored inline, and checks it like {@link #writeEncrypted}. Stores nothing. */
-    public StoredObject describe(byte[] plain, InlineBytes encrypted, UploadPreconditions condition, Label label) {
-        requireAllowed(plain.length, UploadPreconditions.NONE);
-        ObjectHasher hasher = new ObjectHasher();
-        hasher.update(plain);
-        ObjectDigests digests = hasher.digests();
-        require(digests, condition);
-        return new StoredObject(Digest.of(encrypted.data()), plain.length, digests, label);
+    public StoredObject describe(ObjectHasher plain, InlineBytes encrypted, UploadPreconditions condition,
+            Label label) {
+        requireAllowed(plain.bytes(), UploadPreconditions.NONE);
+        return new StoredObject(Digest.of(encrypted.data()), plain.bytes(), require(plain.digests(), condition),
+                label);
     }
 
-    /**
-     * Returns a plaintext view of an object that a client wants to save as a file. A private upload is read once to
-     * hash it, which counts against the limit on concurrent uploads; {@code observer} receives those bytes. Throws
-     * MALFORMED for a wrong or missing key, DIGEST_MISMATCH or OBJECT_NOT_FOUND.
-     */
-    public OpenObject openPlaintext(OpenObject stored, Optional<ContentKey> key, UploadPreconditions condition,
-            Consumer<byte[]> observer) {
-        if (lookup.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
-            throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
-        }
-        ContentKey.requireMatch(key, stored.object());
-        Bulkhead.Permit permit = bulkhead.acquire();
-        try (permit) {
-            OpenObject plain = key.map(contentKey -> stored.decryptAndHash(contentKey, observer)).orElse(stored);
-            require(plain.object().digests(), condition);
-            return plain;
+    /** Checks a public object that a client wants to save as a file. Throws OBJECT_NOT_FOUND. */
+    public void requireStored(StoredObject object) {
+        if (lookup.find(object.id()).isEmpty()) {  // a root that a client made can claim any hashes
+            throw OBJECT_NOT_FOUND.because("these chunks were not stored as a public object or file; a private upload "
+                    + "needs the header Apidrive-Key");
         }
     }
 
-    private <T> T write(InputStream in, WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer,
-            Function<ObjectChunker, StoredObject> finish) throws IOException {
+    private <T> T write(InputStream in, Consumer<byte[]> leaves, WriteConcern writeConcern, Runnable admission,
+            ObjectCommitter<T> committer, Function<ObjectChunker, StoredObject> finish) throws IOException {
         Bulkhead.Permit permit = bulkhead.acquire();
         try (permit) {
             UUID pin = committer.newPin();
-            return write(in, new ChunkUploader(chunks, writeConcern, admission, pin, committer.uploader()), pin,
-                    committer, finish);
+            return write(in, leaves, new ChunkUploader(chunks, writeConcern, admission, pin, committer.uploader()),
+                    pin, committer, finish);
         }
     }
 
-    private <T> T write(InputStream in, ChunkUploader uploader, UUID pin, ObjectCommitter<T> committer,
-            Function<ObjectChunker, StoredObject> finish) throws IOException {
+    private <T> T write(InputStream in, Consumer<byte[]> leaves, ChunkUploader uploader, UUID pin,
+            ObjectCommitter<T> committer, Function<ObjectChunker, StoredObject> finish) throws IOException {
         long start = System.nanoTime();
         boolean isCommitting = false;
         try {
-            ObjectChunker chunker = new ObjectChunker(uploader, new ObjectHasher(), ObjectChunker.State.EMPTY);
+            ObjectChunker chunker = new ObjectChunker(uploader, leaves, ObjectChunker.State.EMPTY);
             chunker.readFrom(in, maxBytes);
             if (chunker.bytes() == maxBytes && in.read() >= 0) {
                 throw tooLarge();
@@ -192,7 +178,8 @@ public final class ObjectWriter {
                 : bytes + chunks * Digest.BYTES + others * Slots.room(TreeShape.ROOT_HEADER_BYTES);
     }
 
-    private void require(ObjectDigests digests, UploadPreconditions condition) {
+    /** Returns the digests if they meet the condition; otherwise throws DIGEST_MISMATCH or PRECONDITION_FAILED. */
+    public ObjectDigests require(ObjectDigests digests, UploadPreconditions condition) {
         Digest sha256 = Digest.parse(digests.sha256().orElseThrow()).orElseThrow();
         if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
             throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not "
@@ -207,6 +194,7 @@ public final class ObjectWriter {
         if (condition.onlyNew() || condition.noneMatch().contains(sha256)) {
             requireNew(sha256);
         }
+        return digests;
     }
 
     private void requireNew(Digest sha256) {

@@ -187,7 +187,7 @@ class FileDatesTest {
         }
 
         assertThat(texts(propfind(dav, "summed", "0", "<checksums xmlns='http://owncloud.org/ns'/>"), "checksum"))
-                .singleElement().asString().startsWith("SHA1:" + SHA1_OF_X + " MD5:9dd4");
+                .singleElement().asString().startsWith("MD5:9dd4").contains(" SHA256:2d71");
     }
 
     private static String stat(String path) {

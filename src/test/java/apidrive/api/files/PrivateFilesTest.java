@@ -101,12 +101,14 @@ class PrivateFilesTest {
         String path = FILES + "ada/resumed?root=" + done.header("Object-Location").split("/object/")[1];
 
         assertThat(List.of(ada.status("PUT", path), ada.with("Apidrive-Key", "0".repeat(64)).status("PUT", path)))
-                .as("without the right key").containsOnly(400);
+                .as("without the right key").containsExactly(404, 400);
         assertThat(ada.with("Apidrive-Key", done.header("Apidrive-Key"))
                 .with("Repr-Digest", "sha-256=:" + "A".repeat(43) + "=:").status("PUT", path)).isEqualTo(422);
         Document file = ada.with("Apidrive-Key", done.header("Apidrive-Key")).ok("PUT", path);
 
         assertThat(file.text("ETag")).contains('"' + Digest.of(data).toString() + '"');
+        assertThat(ada.with("Apidrive-Key", done.header("Apidrive-Key")).status("PUT", path)).as("again")
+                .isEqualTo(200);
         assertThat(ada.get(FILES + "ada/resumed").bytes()).isEqualTo(data);
         assertThat(isStoredPlain(data)).isFalse();
     }

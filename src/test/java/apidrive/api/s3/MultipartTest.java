@@ -30,6 +30,7 @@ import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
 
 import apidrive.app.TestNetwork;
+import apidrive.client.Computer;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestClient;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -163,6 +164,23 @@ class MultipartTest {
         assertThat(Digest.of(zip.readAllBytes())).isEqualTo(Digest.of(DATA));
         assertThat(administrator(s3.node()).ok("POST", "/api/admin/fsck", "Part", "files").get("Findings"))
                 .contains(List.of());
+    }
+
+    @Test
+    void our_client_verifies_and_syncs_a_file_of_parts(@TempDir Path folder) throws IOException {
+        Computer computer = Computer.login(folder, s3.node().uri(""), "alice");
+        Path local = folder.resolve("synced");
+        computer.ok("sync", "drive:/" + large, local);
+        assertThat(Digest.of(Files.readAllBytes(local.resolve("file")))).isEqualTo(Digest.of(DATA));
+        computer.ok("sync", local, "drive:/" + large);
+        assertThat(alice.head(FILES + "alice/" + large + "/file").header("ETag")).endsWith("-2\"");
+
+        Sending upload = start();
+        upload.complete(upload.part(1, SMALL));
+        computer.ok("sync", "drive:/" + bucket, folder.resolve("edited"));
+        Files.writeString(folder.resolve("edited/file"), "new");
+        computer.ok("sync", folder.resolve("edited"), "drive:/" + bucket);  // a conflict would fail
+        assertThat(alice.read(file())).isEqualTo("new");
     }
 
     @Test

@@ -18,7 +18,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
@@ -75,10 +74,9 @@ class ObjectLockTest {
     void a_leaked_key_cannot_destroy_a_backup_in_compliance_mode_through_any_protocol() {
         Instant before = Instant.now();
         String id = put(s3, "COMPLIANCE");
-        Document info = account.person().ok("GET", FILES + bucket + "/" + KEY + "?info");
 
         attackThroughS3(id);
-        attackThroughProtocolsWithoutFolders(info);
+        attackThroughProtocolsWithoutFolders();
         s3.putObject(r -> r.bucket(bucket).key(KEY), RequestBody.fromString("encrypted by the thief"));
         attackByPath();
         account.person().ok("POST", FILES + bucket + "/?rewind=" + before);
@@ -232,15 +230,16 @@ class ObjectLockTest {
     }
 
     /** These protocols have spaces of their own, or only chunks. So they can merely name the same bytes. */
-    private void attackThroughProtocolsWithoutFolders(Document info) {
+    private void attackThroughProtocolsWithoutFolders() {
         String root = admin.ok("GET", FILES + bucket + "/" + KEY + "?info").text("Root").orElseThrow();
         TestClient thief = account.person();
         thief.delete("/api/drive/object/" + root);
         admin.delete("/api/admin/objects/" + root);
         thief.put("/api/drive/chunk/" + root, "other bytes").is(422);
-        thief.signedOut().put("/base.tar", BACKUP).is(200);
-        thief.signedOut().delete("/" + info.text("Sha512").orElseThrow() + "/allpeers");
-        thief.signedOut().post("/blob/" + info.text("Sha1").orElseThrow(), "other bytes").is(422);
+        String sha512 = thief.signedOut().put("/base.tar", BACKUP).is(200).document().text("sha512").orElseThrow();
+        String sha1 = admin.ok("GET", "/api/admin/objects/" + sha512).text("Sha1").orElseThrow();
+        thief.signedOut().delete("/" + sha512 + "/allpeers");
+        thief.signedOut().post("/blob/" + sha1, "other bytes").is(422);
         thief.with("Content-Type", "application/x-www-form-urlencoded")
                 .post("/api/v1/delete", "query_string=../alice/" + bucket + "/" + KEY);
     }

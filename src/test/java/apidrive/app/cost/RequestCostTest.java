@@ -25,22 +25,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestCostTest {
     private static final String LIMITS = """
             # request           |  KiB | statements | round trips | commits | hash passes
-            S3 PUT              |    4 |         19 |          20 |       1 |           6
-            S3 PUT              |   16 |         27 |          27 |       2 |           9
-            S3 PUT              |   64 |         20 |          21 |       1 |           9
-            S3 PUT              | 3072 |         20 |          21 |       1 |           9
-            S3 overwrite        |    4 |         28 |          29 |       1 |           6
-            S3 upload part      | 1024 |         19 |          20 |       1 |           9
-            S3 complete upload  | 1024 |         32 |          33 |       1 |           5
-            S3 DELETE           |    4 |         21 |          22 |       1 |           0
-            WebDAV PUT          |    4 |         28 |          29 |       2 |           5
+            S3 PUT              |    4 |         19 |          20 |       1 |           4
+            S3 PUT              |   16 |         24 |          24 |       2 |           4
+            S3 PUT              |   64 |         20 |          21 |       1 |           4
+            S3 PUT              | 3072 |         20 |          21 |       1 |           4
+            S3 overwrite        |    4 |         28 |          29 |       1 |           4
+            S3 upload part      | 1024 |         19 |          20 |       1 |           4
+            S3 complete upload  | 1024 |         32 |          33 |       1 |           0
+            S3 DELETE           |    4 |         18 |          19 |       1 |           0
+            WebDAV PUT          |    4 |         28 |          29 |       2 |           3
             WebDAV DELETE       |    4 |         19 |          20 |       2 |           0
-            native PUT          |    4 |         17 |          18 |       2 |           5
-            native PUT, quota   |    4 |         17 |          18 |       2 |           5
+            native PUT          |    4 |         17 |          18 |       2 |           3
+            native PUT, quota   |    4 |         17 |          18 |       2 |           3
             native DELETE       |    4 |         16 |          17 |       2 |           0
 
             S3 GET              |    4 |          3 |           3 |       0 |           1
-            S3 GET              |   16 |          6 |           6 |       0 |           4
+            S3 GET              |   16 |          6 |           6 |       0 |           1
             S3 GET              | 3072 |          4 |           4 |       0 |           1
             S3 HEAD             |    4 |          3 |           3 |       0 |           0
             S3 list folder      |   16 |          8 |           8 |       0 |           0
@@ -50,7 +50,7 @@ class RequestCostTest {
             WebDAV PROPFIND 1   |   16 |         24 |          25 |       1 |           0
             native GET          |    4 |          3 |           3 |       1 |           1
             native GET, session |    4 |          3 |           3 |       1 |           1
-            native HEAD         |    4 |          6 |           6 |       1 |           4
+            native HEAD         |    4 |          3 |           3 |       1 |           1
             native list         |   16 |         14 |          14 |       1 |           0
             link GET            |    4 |          4 |           5 |       1 |           1
             """;

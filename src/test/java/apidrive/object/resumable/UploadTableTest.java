@@ -59,7 +59,7 @@ class UploadTableTest {
         UUID pin = new UUID(4, 4);
         uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)), NO_CHECK);
         UploadTable.Claim claim = uploads.claim(digest(4), 0, NOON);
-        uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON);
+        uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON, any -> { });
 
         uploads.delete(digest(4), NOON);
         assertThat(database.texts("SELECT pin::text FROM directory.object_pin")).containsExactly(pin.toString());
@@ -104,7 +104,7 @@ class UploadTableTest {
         assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, 0)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.requireCurrent(first))).isEqualTo(Problem.UPLOAD_LOCKED);
-        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON)))
+        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON, any -> { })))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(database.number("SELECT count(*) FROM directory.object_pin")).as("objects").isZero();
         uploads.release(first);

@@ -52,10 +52,6 @@ public final class MultipartChecksum {
                 .add("ChecksumType", checksum.values().stream().findAny().map(ChecksumAlgorithm::type));
     }
 
-    public static String text(MessageDigest checksum) {
-        return Base64.getEncoder().encodeToString(checksum.digest());
-    }
-
     /**
      * Returns the checksum by the name of its algorithm. Throws BadDigest if the client expects another, and
      * InvalidRequest if a part lacks its checksum.

@@ -18,32 +18,32 @@ import java.util.regex.Pattern;
 
 import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.format.S3Error;
-import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Digest;
+import apidrive.common.wire.HashingStream;
 import com.google.common.collect.Maps;
 
 /**
  * The body of a request, checked against its declared length, digests and signatures while it is read. If a check
  * fails, reading throws an unchecked exception (before the last bytes, if the length is known). Not thread-safe.
  */
-public final class VerifiedBody extends BulkInput {
+public final class VerifiedBody extends HashingStream {
     private static final Pattern CHUNKED =
             Pattern.compile("STREAMING-(UNSIGNED|AWS4-HMAC-SHA256)-PAYLOAD(-TRAILER)?");
     private static final Pattern MD5 = Pattern.compile("[A-Za-z0-9+/]{22}==");
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
-    private record Check(String header, MessageDigest actual, Supplier<byte[]> expected, S3Error error) {
+    private record Check(String header, String algorithm, Supplier<byte[]> expected, S3Error error) {
     }
 
     private final InputStream in;
     private final OptionalLong length;
     private final List<Check> checks = new ArrayList<>();
     private final Map<String, Supplier<String>> checksum = new HashMap<>();
-    private long position;
     private boolean isVerified;
     private RuntimeException failure;
 
     private VerifiedBody(InputStream in, String length) {
+        super(in);
         if (length != null && !LENGTH.matcher(length).matches()) {
             throw MALFORMED.because("the length of the body is not a number");
         }
@@ -89,23 +89,20 @@ public final class VerifiedBody extends BulkInput {
     }
 
     private int readAndCheck(byte[] into, int offset, int max) throws IOException {
-        int count = in.read(into, offset, max);
-        if (count > 0) {
-            position += count;
-            checks.forEach(check -> check.actual().update(into, offset, count));
-        }
-        if (count < 0 || position >= length.orElse(Long.MAX_VALUE)) {
+        int count = super.readSome(into, offset, max);
+        if (count < 0 || hasher().bytes() >= length.orElse(Long.MAX_VALUE)) {
             verify();
         }
         return count;
     }
 
     private void verify() throws IOException {
+        long position = hasher().bytes();
         if (position != length.orElse(position) || in.read() >= 0) {
             throw S3Error.INCOMPLETE_BODY.because("The body does not have the declared length.");
         }
         for (Check check : checks) {
-            if (!Arrays.equals(check.expected().get(), check.actual().digest())) {
+            if (!Arrays.equals(check.expected().get(), hasher().digest(check.algorithm()))) {
                 throw check.error().because("The body does not match " + check.header() + ".");
             }
         }
@@ -120,8 +117,8 @@ public final class VerifiedBody extends BulkInput {
         if (!payload.equals(SignatureV4.UNSIGNED_PAYLOAD)) {
             Digest digest = Digest.parse(payload)
                     .orElseThrow(() -> MALFORMED.because(SignatureV4.PAYLOAD_HEADER + " is not valid"));
-            body.checks.add(new Check(SignatureV4.PAYLOAD_HEADER, ChecksumAlgorithm.SHA256.begin(), digest::bytes,
-                    S3Error.CONTENT_SHA256_MISMATCH));
+            body.expect(SignatureV4.PAYLOAD_HEADER, ChecksumAlgorithm.SHA256.begin(), digest::bytes,
+                    S3Error.CONTENT_SHA256_MISMATCH);
         }
         return body;
     }
@@ -142,12 +139,17 @@ public final class VerifiedBody extends BulkInput {
         return body;
     }
 
+    private void expect(String header, MessageDigest digest, Supplier<byte[]> expected, S3Error error) {
+        hasher().add(digest);
+        checks.add(new Check(header, digest.getAlgorithm(), expected, error));
+    }
+
     private void expectMd5(String value) {
         if (!MD5.matcher(value).matches()) {
             throw S3Error.INVALID_DIGEST.because("Content-MD5 must be 16 bytes in Base64.");
         }
-        checks.add(new Check("Content-MD5", Digest.begin("MD5"),
-                () -> Base64.getDecoder().decode(value), S3Error.BAD_DIGEST));
+        expect("Content-MD5", Digest.begin("MD5"),
+                () -> Base64.getDecoder().decode(value), S3Error.BAD_DIGEST);
     }
 
     private void expectChecksum(ChecksumAlgorithm algorithm, Supplier<String> value) {
@@ -155,7 +157,7 @@ public final class VerifiedBody extends BulkInput {
             throw S3Error.INVALID_REQUEST.because("Send only one x-amz-checksum- value.");
         }
         checksum.put(algorithm.name(), value);
-        checks.add(new Check(algorithm.header(), algorithm.begin(), () -> algorithm.decode(value.get()),
-                S3Error.BAD_DIGEST));
+        expect(algorithm.header(), algorithm.begin(), () -> algorithm.decode(value.get()),
+                S3Error.BAD_DIGEST);
     }
 }

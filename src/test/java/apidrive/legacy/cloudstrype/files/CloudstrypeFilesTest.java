@@ -317,12 +317,12 @@ class CloudstrypeFilesTest {
 
     @Test
     void fsck_finds_an_older_version_whose_bytes_are_missing() {
-        String sha1 = upload(ada, "/checked", chunked("soon lost")).one("sha1");
+        String md5 = upload(ada, "/checked", chunked("soon lost")).one("md5");
         upload(ada, "/checked", "current");
         TestClient admin = administrator(node).under("/api/v1/me/");
         assertThat(post(admin, "/api/admin/fsck", "{'Part': 'files'}").all("Findings")).isEmpty();
 
-        node.database().number("UPDATE directory.content SET root = sha256(root) WHERE sha1 = '\\x" + sha1
+        node.database().number("UPDATE directory.content SET root = sha256(root) WHERE md5 = '\\x" + md5
                 + "' RETURNING 1");
 
         assertThat(post(admin, "/api/admin/fsck", "{'Part': 'files'}").one("Findings.Detail")).contains("checked");
@@ -339,9 +339,8 @@ class CloudstrypeFilesTest {
 
     @Test
     void saves_hashes_and_detects_the_type_by_name_or_content() {
-        assertThat(Stream.of("md5", "version.sha1", "mime", "extension").map(upload(ada, "/t.csv", "hello")::one))
-                .containsExactly("5d41402abc4b2a76b9719d911017c592", "aaf4c61ddcc5e8a2dabede0f3b482cd9aea9434d",
-                        "text/csv", ".csv");
+        assertThat(Stream.of("version.md5", "mime", "extension").map(upload(ada, "/t.csv", "hello")::one))
+                .containsExactly("5d41402abc4b2a76b9719d911017c592", "text/csv", ".csv");
         upload(ada, "/paper", "%PDF-1.4\n");
         upload(ada, "/page.html", "<script>");
 
