@@ -2,7 +2,6 @@ package apidrive.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -14,16 +13,17 @@ import picocli.CommandLine.Mixin;
 @Command(name = "ops/bench/run", mixinStandardHelpOptions = true, sortOptions = false, description = {
         "Compares a node with bare JDBC on the same PostgreSQL, nginx and file servers, and prints Markdown tables.",
         "Starts what it needs on loopback, keeps its data in a temporary folder, and removes all of it at the end.",
-        "--list shows all benchmarks, --only selects some. Servers that are not installed are reported and skipped."})
+        "--list shows all benchmarks, --only selects some. Servers that are not installed are reported and skipped.",
+        "'ops/bench/run race' compares files through S3 with MinIO, Garage and SeaweedFS; it has its own --help."})
 public final class Bench implements Callable<Integer> {
     @Mixin
     private Plan plan;
 
-    private String command;
+    private List<String> command;
 
     public static void main(String[] arguments) {
         Bench bench = new Bench();
-        bench.command = "ops/bench/run" + String.join("", Arrays.stream(arguments).map(Bench::quoted).toList());
+        bench.command = List.of(arguments);
         System.exit(new CommandLine(bench).setCaseInsensitiveEnumValuesAllowed(true).execute(arguments));
     }
 
@@ -47,7 +47,8 @@ public final class Bench implements Callable<Integer> {
             System.err.println("--only matches no benchmark; --list shows all names");
             return CommandLine.ExitCode.USAGE;
         }
-        StringBuilder report = new StringBuilder(Machine.heading(command));
+        StringBuilder report = new StringBuilder(Machine.heading(command, "Chunks of 64 KiB, incompressible, each "
+                + "new; PostgreSQL's fsync and the node's digest checks on, nothing else flushes"));
         System.out.println(report);
         for (List<Section> group : groups) {
             for (Section section : group.stream().filter(this::isWanted).toList()) {
@@ -77,10 +78,6 @@ public final class Bench implements Callable<Integer> {
         if (!report.isEmpty()) {
             Files.writeString(plan.write(), written);
         }
-    }
-
-    private static String quoted(String argument) {
-        return " " + (argument.matches("[\\w./:=,@+-]+") ? argument : "'" + argument + "'");
     }
 
     /** Returns the sections in groups that share their servers. */

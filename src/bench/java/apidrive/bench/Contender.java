@@ -3,7 +3,7 @@ package apidrive.bench;
 import java.util.List;
 
 /** An operation whose speed is measured. Many clients run it concurrently, each with its own worker. */
-interface Contender {
+public interface Contender {
     /** Returns the name shown in the table. */
     String name();
 
@@ -42,8 +42,13 @@ interface Contender {
 
     /** One client's loop body. Used by one thread. */
     interface Worker extends AutoCloseable {
-        /** Does one exchange, checks its outcome, and returns how many chunks it moved. */
+        /** Does one exchange, checks its outcome, and returns how many chunks or files it moved. */
         int exchange() throws Exception;
+
+        /** Whether another exchange is possible; if not, the client ends its turn early. */
+        default boolean hasWork() {
+            return true;
+        }
 
         @Override
         default void close() throws Exception {

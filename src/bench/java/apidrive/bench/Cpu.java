@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param compilers the share of {@code server} that the JIT compilers used
  * @param database  PostgreSQL with all its backends
  */
-record Cpu(long client, long server, long compilers, long database) {
+public record Cpu(long client, long server, long compilers, long database) {
     private static final long TICK_MICROS = 10_000;  // USER_HZ is 100 on every Linux
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler");
     private static final int PARENT = 1;  // fields of /proc/PID/stat after the process name: state, ppid, ...
@@ -30,20 +31,20 @@ record Cpu(long client, long server, long compilers, long database) {
     }
 
     /** Reads the CPU times of the processes involved. Linux only. */
-    static final class Meter {
+    public static final class Meter {
         private final List<Server> servers;
-        private final long postmaster;
+        private final long[] postmasters;
 
-        Meter(List<Server> servers, long postmaster) {
+        public Meter(List<Server> servers, long... postmasters) {
             this.servers = servers;
-            this.postmaster = postmaster;
+            this.postmasters = postmasters;
         }
 
-        Cpu read() {
+        public Cpu read() {
             return new Cpu(micros(stat(Path.of("/proc/self")), CHILDREN_SYSTEM),
                     servers.stream().mapToLong(server -> withChildren(server.pid())).sum(),
                     servers.stream().filter(Server::isJava).mapToLong(server -> compilers(server.pid())).sum(),
-                    withChildren(postmaster));
+                    LongStream.of(postmasters).map(Meter::withChildren).sum());
         }
 
         /** Returns the time of the running compiler threads; the JVM stops idle ones. */

@@ -18,13 +18,13 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 /** The embedded PostgreSQL server of a benchmark run, with one database for each participant. */
-final class Databases implements AutoCloseable {
+public final class Databases implements AutoCloseable {
     private static final String SUPERUSER = "postgres";
 
     private final Path folder;
     private EmbeddedDatabase server;
 
-    Databases(Path folder) throws SQLException {
+    public Databases(Path folder) throws SQLException {
         this.folder = folder;
         this.server = EmbeddedDatabase.start(folder);
         requireDurable();
@@ -47,18 +47,18 @@ final class Databases implements AutoCloseable {
         execute(EmbeddedDatabase.NAME, "DROP DATABASE IF EXISTS " + name + " WITH (FORCE)");
     }
 
-    String jdbcUrl(String name) {
+    public String jdbcUrl(String name) {
         return server.jdbcUrl().replaceFirst("/" + EmbeddedDatabase.NAME + "$", "/" + name);
     }
 
     /** Returns a file with the role's password, for the node's settings. */
-    Path passwordFile(String role) throws IOException {
+    public Path passwordFile(String role) throws IOException {
         Path file = folder.resolve(role + ".password");
         return Files.exists(file) ? file : Files.writeString(file, server.password(role));
     }
 
     /** Restarts the server with {@code pg_stat_statements}, including planning times. */
-    Databases countStatements() throws SQLException {
+    public Databases countStatements() throws SQLException {
         execute(EmbeddedDatabase.NAME, "ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements'");
         server.close();
         server = EmbeddedDatabase.start(folder);

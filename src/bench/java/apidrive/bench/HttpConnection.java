@@ -10,16 +10,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 
+import jdk.net.ExtendedSocketOptions;
+
 /**
  * A keep-alive connection to a server on loopback. It sends ready-made requests and reads each response, chunked or
  * not, into one buffer. Not thread-safe.
  */
-final class HttpConnection implements AutoCloseable {
+public final class HttpConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final String NO_CONTENT = "HTTP/1.1 204 ";  // has neither a body nor a length (RFC 9110, 15.3.5)
     /** Capacity for answers of a few lines. */
     static final int SMALL = 1 << 9;
     private static final int FIRST_CAPACITY = 1 << 17;
+    private static final int CHUNKED = -1;
+    private static final int NO_LENGTH = -2;
 
     private final Socket socket;
     private final InputStream in;
@@ -28,8 +32,9 @@ final class HttpConnection implements AutoCloseable {
     private int filled;
     private int bodyFrom;
     private int bodyLength;
+    private boolean acknowledgesAtOnce;
 
-    HttpConnection(int port) throws IOException {
+    public HttpConnection(int port) throws IOException {
         this(port, FIRST_CAPACITY);
     }
 
@@ -49,7 +54,7 @@ final class HttpConnection implements AutoCloseable {
     }
 
     /** A request without a body. */
-    static byte[] get(String path) {
+    public static byte[] get(String path) {
         return ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -63,12 +68,12 @@ final class HttpConnection implements AutoCloseable {
     }
 
     /** Sends the first bytes of a request; {@link #exchange} sends the last ones. */
-    void send(byte[] part) throws IOException {
+    public void send(byte[] part) throws IOException {
         out.write(part);
     }
 
     /** Sends a request and reads its answer, which {@link #body()} then shows; throws for any status but 2xx. */
-    void exchange(byte[] request) throws IOException {
+    public void exchange(byte[] request) throws IOException {
         if (status(request) / 100 != 2) {
             throw new IOException(new String(buffer, 0, bodyFrom + bodyLength, StandardCharsets.UTF_8));
         }
@@ -76,26 +81,60 @@ final class HttpConnection implements AutoCloseable {
 
     /** Sends a request and reads its answer; returns its status, whatever it is. */
     int status(byte[] request) throws IOException {
-        out.write(request);
-        filled = 0;
-        int headEnd = readHead();
-        String head = new String(buffer, 0, headEnd, StandardCharsets.ISO_8859_1);
-        int length = contentLength(head);
-        bodyFrom = headEnd;
-        bodyLength = length < 0 ? readChunked(headEnd) : readUntil(headEnd + length) - headEnd;
-        if (length >= 0 && filled != headEnd + length) {
+        int status = begin(request);
+        if (bodyLength == NO_LENGTH) {
+            throw new IOException("an answer without length: " + head());
+        } else if (bodyLength == CHUNKED) {
+            bodyLength = readChunked(bodyFrom);
+        } else if (readUntil(bodyFrom + bodyLength) != filled) {
             throw new IOException("the body is longer than its Content-Length");
         }
+        return status;
+    }
+
+    /**
+     * Sends a request and reads only the head of its answer; returns its status. {@link #bodyLength()} is then the
+     * Content-Length, or negative. Unless the request was a HEAD, the caller must {@link #read} the whole body.
+     */
+    public int begin(byte[] request) throws IOException {
+        out.write(request);
+        if (acknowledgesAtOnce) {
+            socket.setOption(ExtendedSocketOptions.TCP_QUICKACK, true);
+        }
+        filled = 0;
+        bodyFrom = readHead();
+        String head = head();
+        bodyLength = contentLength(head);
         return Integer.parseInt(head, "HTTP/1.1 ".length(), "HTTP/1.1 200".length(), 10);
     }
 
+    /** Fills the array with the next bytes of the body, after {@link #begin}. */
+    public void read(byte[] into) throws IOException {
+        int buffered = Math.min(into.length, filled - bodyFrom);
+        System.arraycopy(buffer, bodyFrom, into, 0, buffered);
+        bodyFrom += buffered;
+        if (buffered + in.readNBytes(into, buffered, into.length - buffered) < into.length) {
+            throw new EOFException("the server closed the connection");
+        }
+    }
+
+    /** Turns delayed ACKs off. They stall a server for 40 ms if it sends head and body apart, without TCP_NODELAY. */
+    public void acknowledgeAtOnce() {
+        acknowledgesAtOnce = true;
+    }
+
+    /** The status line and headers of the last answer. */
+    public String head() {
+        return new String(buffer, 0, bodyFrom, StandardCharsets.ISO_8859_1);
+    }
+
     /** Bytes of the last answer's body. */
-    int bodyLength() {
+    public int bodyLength() {
         return bodyLength;
     }
 
     /** A copy of the last answer's body. */
-    byte[] body() {
+    public byte[] body() {
         return Arrays.copyOfRange(buffer, bodyFrom, bodyFrom + bodyLength);
     }
 
@@ -122,8 +161,7 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** Returns the Content-Length; -1 for a chunked answer. */
-    private static int contentLength(String head) throws IOException {
+    private static int contentLength(String head) {
         if (head.startsWith(NO_CONTENT)) {
             return 0;
         }
@@ -132,10 +170,7 @@ final class HttpConnection implements AutoCloseable {
         if (at >= 0) {
             return Integer.parseInt(head.substring(at + 17, head.indexOf("\r\n", at + 2)).strip());
         }
-        if (lower.contains("\r\ntransfer-encoding: chunked")) {
-            return -1;
-        }
-        throw new IOException("an answer without length: " + head);
+        return lower.contains("\r\ntransfer-encoding: chunked") ? CHUNKED : NO_LENGTH;
     }
 
     /** Decodes a chunked body in place (RFC 9112, 7.1); returns its length. */

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Locale;
 
 /** A table in Markdown, line by line. */
-final class Markdown {
+public final class Markdown {
     private final StringBuilder text = new StringBuilder();
 
-    Markdown(String... columns) {
+    public Markdown(String... columns) {
         row(columns);
         row("---", columns.length);
     }
 
-    Markdown row(String... cells) {
+    public Markdown row(String... cells) {
         text.append("| ").append(String.join(" | ", cells)).append(" |\n");
         return this;
     }
@@ -24,7 +24,7 @@ final class Markdown {
     }
 
     /** Formats the median, followed by minimum and maximum if there are several values. */
-    static String spread(List<Double> values, String number) {
+    public static String spread(List<Double> values, String number) {
         if (values.isEmpty()) {
             return "";
         }
@@ -34,15 +34,15 @@ final class Markdown {
                 + format(number, sorted[sorted.length - 1]) + ")";
     }
 
-    static String atLeast(double target, double value, String number) {
+    public static String atLeast(double target, double value, String number) {
         return "≥ " + format(number, target) + verdict(value >= target);
     }
 
-    static String atMost(double target, double value, String number) {
+    public static String atMost(double target, double value, String number) {
         return "≤ " + format(number, target) + verdict(value <= target);
     }
 
-    static String format(String pattern, Object... values) {
+    public static String format(String pattern, Object... values) {
         return String.format(Locale.ROOT, pattern, values);
     }
 

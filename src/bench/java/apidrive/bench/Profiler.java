@@ -11,14 +11,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
-import apidrive.app.postgres.EmbeddedDatabase;
 import com.sun.tools.attach.VirtualMachine;
 
 /**
  * Profiles a contender: async-profiler draws a flame graph of each JVM, and {@code pg_stat_statements} lists the
  * statements. Sampling uses {@code itimer}, because users can rarely access the kernel's performance counters.
  */
-final class Profiler {
+public final class Profiler {
     private static final String LIBRARY = "linux-"
             + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64")
             + "/libasyncProfiler.so";
@@ -30,17 +29,14 @@ final class Profiler {
               FROM pg_stat_statements
              WHERE calls > 0 AND query !~ 'pg_stat_statements|^CHECKPOINT'
              ORDER BY total_plan_time + total_exec_time DESC
-             LIMIT 12""";
+             LIMIT 40""";
 
     private final Path folder;
     private final Path library;
-    private final Databases databases;
 
-    /** {@link Databases#countStatements} must have been called on {@code databases}. */
-    Profiler(Path folder, Databases databases) throws Exception {
+    public Profiler(Path folder) throws Exception {
         this.folder = Files.createDirectories(folder).toAbsolutePath();
         this.library = this.folder.resolve("libasyncProfiler.so");
-        this.databases = databases;
         try (InputStream in = Profiler.class.getClassLoader().getResourceAsStream(LIBRARY)) {
             if (in == null) {
                 throw new IOException("async-profiler has no library for this machine: " + LIBRARY);
@@ -52,33 +48,35 @@ final class Profiler {
     /**
      * Runs a turn and writes the flame graph {@code NAME.html}, the sampled stacks {@code NAME.collapsed} and the
      * statements {@code NAME.md}. If the contender starts a program, its graph is {@code NAME-program.html}.
+     *
+     * @param superuser a connection to a server on which {@link Databases#countStatements} has been called
      */
-    void run(Contender contender, Duration time) throws Exception {
+    public void run(Contender contender, Duration time, Connection superuser, long... postmasters) throws Exception {
         String name = contender.name().replaceAll("[^\\w.-]+", "-");
         List<Long> processes = contender.servers().stream().filter(Server::isJava).map(Server::pid).toList();
-        databases.execute(EmbeddedDatabase.NAME, "SELECT pg_stat_statements_reset()");
+        try (Statement statement = superuser.createStatement()) {
+            statement.execute("SELECT pg_stat_statements_reset()");
+        }
         contender.setJvmOptions(
                 List.of("-agentpath:" + library + "=" + START + ",file=" + folder.resolve(name + "-program.html")));
         for (long process : processes) {
             sendCommand(process, START);
         }
-        Turn turn = Turn.run(contender, time, databases.pid());
+        Turn turn = Turn.run(contender, time, postmasters);
         contender.setJvmOptions(List.of());
         for (int i = 0; i < processes.size(); i++) {
             Path stacks = folder.resolve(name + (i == 0 ? "" : "-" + i));
             sendCommand(processes.get(i), "dump,collapsed,file=" + stacks + ".collapsed");
             sendCommand(processes.get(i), "stop,file=" + stacks + ".html");
         }
-        Files.writeString(folder.resolve(name + ".md"), report(contender, turn));
+        Files.writeString(folder.resolve(name + ".md"), report(contender, turn, superuser));
         System.err.printf("profiled: %s: %.0f/s%n", contender.name(), turn.perSecond());
     }
 
-    private String report(Contender contender, Turn turn) throws SQLException {
-        Markdown table = new Markdown("calls per chunk", "ms to plan", "ms to run", "rows", "buffers", "WAL KiB",
-                "statement");
-        try (Connection connection = databases.superuser(EmbeddedDatabase.NAME);
-                Statement statement = connection.createStatement();
-             ResultSet row = statement.executeQuery(STATEMENTS)) {
+    private String report(Contender contender, Turn turn, Connection superuser) throws SQLException {
+        Markdown table = new Markdown("calls per chunk or file", "ms to plan", "ms to run", "rows", "buffers",
+                "WAL KiB", "statement");
+        try (Statement statement = superuser.createStatement(); ResultSet row = statement.executeQuery(STATEMENTS)) {
             while (row.next()) {
                 table.row(Markdown.format("%.3f", row.getDouble(1) / turn.chunks()),
                         Markdown.format("%.3f", row.getDouble(2)),
@@ -87,7 +85,7 @@ final class Profiler {
                         "`" + row.getString(7).replace("|", "\\|") + "`");
             }
         }
-        return Markdown.format("%s: %.0f chunks/s while profiled; ms, rows, buffers and WAL are per call%n%n%s",
+        return Markdown.format("%s: %.0f/s while profiled; ms, rows, buffers and WAL are per call%n%n%s",
                 contender.name(), turn.perSecond(), table);
     }
 

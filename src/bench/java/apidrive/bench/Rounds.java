@@ -1,11 +1,14 @@
 package apidrive.bench;
 
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+
+import apidrive.app.postgres.EmbeddedDatabase;
 
 /** Gives each contender one turn per round, and a last turn under the profiler if profiling is on. */
 final class Rounds {
@@ -51,10 +54,12 @@ final class Rounds {
             }
         }
         if (plan.profile() != null) {
-            Profiler profiler = new Profiler(plan.profile(), testbed.databases());
+            Profiler profiler = new Profiler(plan.profile());
             for (Entry entry : entries) {
                 prepareTurn();
-                profiler.run(entry.contender(), plan.turn());
+                try (Connection superuser = testbed.databases().superuser(EmbeddedDatabase.NAME)) {
+                    profiler.run(entry.contender(), plan.turn(), superuser, testbed.databases().pid());
+                }
             }
         }
     }

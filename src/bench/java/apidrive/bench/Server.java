@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A server that is measured: it listens on loopback, in a process of its own. */
-interface Server extends AutoCloseable {
+public interface Server extends AutoCloseable {
     Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
     int port();

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A child process that runs a server and writes its output to a file. */
-final class ServerProcess implements AutoCloseable {
+public final class ServerProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 10;
@@ -21,18 +21,18 @@ final class ServerProcess implements AutoCloseable {
     private final Path log;
     private final long began = System.nanoTime();
 
-    ServerProcess(Path log, Map<String, String> environment, List<String> command) throws IOException {
+    public ServerProcess(Path log, Map<String, String> environment, List<String> command) throws IOException {
         this.log = log;
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(environment);
         process = builder.start();
     }
 
-    static String java() {
+    public static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 
@@ -49,7 +49,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Returns when something at {@code port} answers {@code request} with 2xx. */
-    void awaitAnswer(int port, byte[] request) throws Exception {
+    public void awaitAnswer(int port, byte[] request) throws Exception {
         await(() -> {
             try (HttpConnection connection = new HttpConnection(port)) {
                 connection.exchange(request);

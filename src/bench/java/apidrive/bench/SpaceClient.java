@@ -3,9 +3,6 @@ package apidrive.bench;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Map;
 
@@ -17,9 +14,7 @@ import com.google.common.primitives.Bytes;
 /** Makes requests for a private space. It signs them itself: an SDK would take much CPU time from the node. */
 final class SpaceClient {
     static final String PASSWORD = "correct horse battery";
-    static final String NO_BODY = sha256("");
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'");
-    private static final String SIGNED_HEADERS = "host;x-amz-content-sha256;x-amz-date";
+    static final String NO_BODY = Hashing.sha256().hashString("", US_ASCII).toString();
 
     enum Protocol {
         NATIVE("native API", "/api/drive/files/ada/"), S3("S3", "/s3/"), DAV("WebDAV", "/dav/ada/");
@@ -35,7 +30,7 @@ final class SpaceClient {
 
     private final Server node;
     private final String basic;
-    private final Document accessKey;
+    private final Signer signer;
 
     /** Registers an account at a node that allows registration. */
     SpaceClient(Server node) throws IOException {
@@ -45,7 +40,8 @@ final class SpaceClient {
         String jwt = post("jwt", Map.of(), account).text("AccessToken").orElseThrow();
         String password = credential(jwt, "app-password").text("Secret").orElseThrow();
         basic = "Basic " + Base64.getEncoder().encodeToString(("ada:" + password).getBytes(US_ASCII));
-        accessKey = credential(jwt, "access-key");
+        Document key = credential(jwt, "access-key");
+        signer = new Signer(key.text("User").orElseThrow(), key.text("Secret").orElseThrow());
     }
 
     Server node() {
@@ -80,23 +76,7 @@ final class SpaceClient {
 
     /** Returns the headers that authenticate a request. A query in {@code path} must be sorted and encoded. */
     Map<String, String> authorization(Protocol protocol, String method, String path, String sha256) {
-        if (protocol != Protocol.S3) {
-            return basic();
-        }
-        String time = TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
-        String scope = time.split("T")[0] + "/us-east-1/s3/aws4_request";
-        String pathAndQuery = protocol.root + (path.contains("?") ? path.replace('?', '\n') : path + "\n");
-        String canonical = String.join("\n", method, pathAndQuery, "host:" + host(), "x-amz-content-sha256:" + sha256,
-                "x-amz-date:" + time, "", SIGNED_HEADERS, sha256);
-        byte[] key = ("AWS4" + accessKey.text("Secret").orElseThrow()).getBytes(US_ASCII);
-        for (String part : scope.split("/")) {
-            key = Hashing.hmacSha256(key).hashString(part, US_ASCII).asBytes();
-        }
-        String toSign = String.join("\n", "AWS4-HMAC-SHA256", time, scope, sha256(canonical));
-        return Map.of("x-amz-date", time, "x-amz-content-sha256", sha256, "Authorization",
-                "AWS4-HMAC-SHA256 Credential=" + accessKey.text("User").orElseThrow() + "/" + scope
-                        + ", SignedHeaders=" + SIGNED_HEADERS
-                        + ", Signature=" + Hashing.hmacSha256(key).hashString(toSign, US_ASCII));
+        return protocol == Protocol.S3 ? signer.headers(method, host(), protocol.root + path, sha256) : basic();
     }
 
     String host() {
@@ -122,9 +102,5 @@ final class SpaceClient {
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: " + host() + "\r\n");
         headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         return (head + "Content-Type: " + type + "\r\nContent-Length: " + length + "\r\n\r\n").getBytes(US_ASCII);
-    }
-
-    private static String sha256(String text) {
-        return Hashing.sha256().hashString(text, US_ASCII).toString();
     }
 }

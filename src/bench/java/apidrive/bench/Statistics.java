@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Median, ratios and fairness of small samples. */
-final class Statistics {
+public final class Statistics {
     private Statistics() {
     }
 
     /** Returns the middle value, or the mean of the two middle values. */
-    static double median(List<Double> values) {
+    public static double median(List<Double> values) {
         double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 
     /** Divides the lists element by element, up to the end of the shorter one. */
-    static List<Double> ratios(List<Double> of, List<Double> to) {
+    public static List<Double> ratios(List<Double> of, List<Double> to) {
         return IntStream.range(0, Math.min(of.size(), to.size()))
                 .mapToObj(i -> of.get(i) / to.get(i)).toList();
     }

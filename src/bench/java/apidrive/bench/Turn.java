@@ -12,17 +12,17 @@ import java.util.concurrent.Future;
 /**
  * The result of one timed run of a contender.
  *
- * @param perSecond chunks per second
+ * @param perSecond chunks or files per second
  * @param cpu       the CPU time used
- * @param shares    the chunks that each client transferred
+ * @param shares    the chunks or files that each client transferred
  */
-record Turn(double perSecond, Cpu cpu, List<Long> shares) {
+public record Turn(double perSecond, Cpu cpu, List<Long> shares) {
     /** Runs all clients of {@code contender} for {@code time}, and lets each finish its last exchange. */
-    static Turn run(Contender contender, Duration time, long postmaster) throws Exception {
+    public static Turn run(Contender contender, Duration time, long... postmasters) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(contender.clients());
         List<Contender.Worker> workers = new ArrayList<>();
         try {
-            Cpu.Meter meter = new Cpu.Meter(contender.servers(), postmaster);
+            Cpu.Meter meter = new Cpu.Meter(contender.servers(), postmasters);
             CountDownLatch go = new CountDownLatch(1);
             List<Future<Long>> counts = new ArrayList<>();
             for (int i = 0; i < contender.clients(); i++) {
@@ -48,7 +48,7 @@ record Turn(double perSecond, Cpu cpu, List<Long> shares) {
         }
     }
 
-    long chunks() {
+    public long chunks() {
         return sum(shares);
     }
 
@@ -63,7 +63,7 @@ record Turn(double perSecond, Cpu cpu, List<Long> shares) {
             long chunks = 0;
             do {
                 chunks += worker.exchange();
-            } while (System.nanoTime() < until);
+            } while (System.nanoTime() < until && worker.hasWork());
             return chunks;
         };
     }

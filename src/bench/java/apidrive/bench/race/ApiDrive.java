@@ -1,0 +1,160 @@
+package apidrive.bench.race;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.app.postgres.Passwords;
+import apidrive.bench.Databases;
+import apidrive.bench.HttpConnection;
+import apidrive.bench.ServerProcess;
+import apidrive.testing.Ports;
+import com.google.common.primitives.Longs;
+
+/**
+ * API Drive as an operator starts it: {@code serve} with the embedded PostgreSQL, default settings and no JVM options.
+ * Only its capacity is raised. Further nodes join the first with a token, and clients use the first.
+ */
+class ApiDrive extends Entrant {
+    static final String NAME = "API Drive";
+    private static final Pattern ACTIVE = Pattern.compile("\"State\" *: *\"active\"");
+    private static final long SLOTS = 100_000_000;
+
+    private final RaceOptions options;
+    private final Path war;
+    private NodeAccounts accounts;
+
+    ApiDrive(String name, Path parent, Path war, RaceOptions options) {
+        super(name, parent);
+        this.war = war.toAbsolutePath();
+        this.options = options;
+    }
+
+    @Override
+    void start() throws Exception {
+        if (options.profile != null) {
+            new Databases(postgresFolder()).countStatements().close();
+        }
+        int port = Ports.next();
+        int s3Port = Ports.next();
+        List<String> first = settings(0, port);
+        first.addAll(databaseSettings());
+        if (options.nodes > 1) {
+            Path key = Files.writeString(folder.resolve("network.key"), OtherServer.randomHex(32));
+            first.add("--network-key-file=" + key);
+        }
+        first.add("--port-protocols=" + s3Port + "=s3");
+        serve(port, first);
+        for (int node = 1; node < options.nodes; node++) {
+            int peerPort = Ports.next();
+            List<String> peer = settings(node, peerPort);
+            peer.add("--join=" + lastWordOf(first, "join-token"));
+            serve(peerPort, peer);
+        }
+        if (options.nodes > 1) {
+            retry(() -> requireAllActive(port));
+        }
+        accounts = new NodeAccounts(port, s3Port, lastWordOf(first, "admin-link", "--as-token"));
+    }
+
+    /** Returns the settings that name the first node's database; none for the embedded one. */
+    List<String> databaseSettings() throws Exception {
+        return List.of();
+    }
+
+    @Override
+    final Bucket bucket(Access access, int client) throws IOException {
+        return accounts.bucket(access, client);
+    }
+
+    @Override
+    final String flushes() {
+        return "data and name";
+    }
+
+    @Override
+    boolean supports(Workload workload) {
+        return true;
+    }
+
+    @Override
+    final long[] postmasters() throws IOException {
+        List<Long> ids = new ArrayList<>();
+        addPostmasters(folder.toFile(), ids);
+        return Longs.toArray(ids);
+    }
+
+    /** Connects to the first node's database as superuser. */
+    final Connection superuser() throws IOException, SQLException {
+        Properties passwords = new Properties();
+        passwords.load(new StringReader(Files.readString(postgresFolder().resolve("database.passwords"))));
+        String url = EmbeddedDatabase.ofRunningNode(postgresFolder()).orElseThrow().jdbcUrl();
+        return DriverManager.getConnection(url, Passwords.SUPERUSER, passwords.getProperty(Passwords.SUPERUSER));
+    }
+
+    /** Returns the folder of the first node's PostgreSQL. */
+    Path postgresFolder() {
+        return data(0);
+    }
+
+    private Path data(int node) {
+        return folder.resolve("node" + node);
+    }
+
+    private static void addPostmasters(File folder, List<Long> ids) throws IOException {
+        Path pidFile = folder.toPath().resolve("postmaster.pid");
+        if (Files.exists(pidFile)) {
+            ids.add(Long.parseLong(Files.readAllLines(pidFile).get(0).strip()));
+            return;
+        }
+        for (File child : Objects.requireNonNullElse(folder.listFiles(File::isDirectory), new File[0])) {
+            addPostmasters(child, ids);
+        }
+    }
+
+    private List<String> settings(int node, int port) {
+        List<String> settings = new ArrayList<>(List.of("--port=" + port, "--url=http://127.0.0.1:" + port,
+                "--data=" + data(node), "--slots=" + SLOTS));
+        settings.addAll(options.nodeOptions);
+        return settings;
+    }
+
+    private void serve(int port, List<String> settings) throws Exception {
+        launch(port, Map.of(), command(options.javaOptions, settings, "serve"))
+                .awaitAnswer(port, HttpConnection.get("/health/ready"));
+    }
+
+    private String lastWordOf(List<String> settings, String... command) throws Exception {
+        String[] words = Programs.run(command(List.of(), settings, command)).split("\\s");
+        return words[words.length - 1];
+    }
+
+    private List<String> command(List<String> javaOptions, List<String> settings, String... words) {
+        return Stream.of(List.of(ServerProcess.java(), "-Djava.io.tmpdir=" + folder), javaOptions,
+                List.of("-jar", war.toString()), List.of(words), settings).flatMap(List::stream).toList();
+    }
+
+    private void requireAllActive(int port) throws IOException {
+        try (HttpConnection connection = new HttpConnection(port)) {
+            connection.exchange(HttpConnection.get("/api/drive/servers"));
+            if (ACTIVE.matcher(new String(connection.body(), UTF_8)).results().count() < options.nodes) {
+                throw new IOException("not all nodes have joined");
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package apidrive.bench.race;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+
+import apidrive.app.postgres.Folders;
+import apidrive.bench.race.RaceOptions.Kind;
+
+/** The entrants of a race, and the temporary folder with their data. */
+final class Field implements AutoCloseable {
+    private final RaceOptions options;
+    private final Path folder;
+    private final List<Entrant> entrants = new ArrayList<>();
+    private final List<String> omissions = new ArrayList<>();
+
+    /** Chooses the entrants, without starting them. */
+    Field(RaceOptions options) throws IOException {
+        this.options = options;
+        folder = Files.createTempDirectory("apidrive-race-");
+        Path war = options.wars.get(0);
+        if (options.wants(Kind.APIDRIVE)) {
+            for (Path each : options.wars) {
+                String name = entrants.isEmpty() ? ApiDrive.NAME : "WAR " + (entrants.size() + 1);
+                entrants.add(new ApiDrive(name, folder, each, options));
+            }
+        }
+        if (options.nodes == 1) {
+            if (options.wants(Kind.DISTANT)) {
+                entrants.add(new DistantDatabase(folder, war, options));
+            }
+            add(Kind.MINIO, new Minio(folder));
+            add(Kind.SEAWEEDFS, new SeaweedFs(folder));
+        }
+        add(Kind.GARAGE, new Garage(folder, options.nodes, false));
+        add(Kind.GARAGE_FSYNC, new Garage(folder, options.nodes, true));
+    }
+
+    List<Entrant> entrants() {
+        return entrants;
+    }
+
+    /** Returns a sentence for each server that is not installed. */
+    List<String> omissions() {
+        return omissions;
+    }
+
+    boolean runs(Entrant entrant, Workload workload) {
+        return entrant.supports(workload) && (workload.scope() != Workload.Scope.MINIO || entrant instanceof ApiDrive
+                || entrant instanceof Minio || !options.servers.isEmpty());
+    }
+
+    /** Starts all entrants at once. */
+    void start() throws Exception {
+        Parallel.run(entrants.size(), number -> {
+            Files.createDirectory(entrants.get(number).folder);
+            entrants.get(number).start();
+        });
+    }
+
+    @Override
+    public void close() {
+        try {
+            Parallel.run(entrants.size(), number -> entrants.get(number).close());
+            Folders.delete(folder);
+        } catch (IOException | InterruptedException | ExecutionException e) {
+            System.err.println("could not stop the servers and remove " + folder + ": " + e);
+        }
+    }
+
+    private void add(Kind kind, OtherServer server) {
+        if (!options.wants(kind)) {
+            return;
+        }
+        if (Programs.isOnPath(server.program())) {
+            entrants.add(server);
+        } else {
+            omissions.add(server.name() + " is left out: `" + server.program() + "` is not on the PATH.");
+        }
+    }
+}
