@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -181,20 +180,19 @@ public final class ObjectWriter {
     /** Returns the digests if they meet the condition; otherwise throws DIGEST_MISMATCH or PRECONDITION_FAILED. */
     public ObjectDigests require(ObjectDigests digests, UploadPreconditions condition) {
         Digest sha256 = Digest.parse(digests.sha256().orElseThrow()).orElseThrow();
-        if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
-            throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not "
-                    + condition.expected().get());
-        }
-        condition.sha1().filter(expected -> !digests.sha1().equals(Optional.of(expected))).ifPresent(expected -> {
-            throw DIGEST_MISMATCH.because("these bytes do not have the SHA-1 " + expected);
-        });
-        condition.sha512().filter(expected -> !digests.sha512().equals(Optional.of(expected))).ifPresent(expected -> {
-            throw DIGEST_MISMATCH.because("these bytes do not have the SHA-512 " + expected);
-        });
+        condition.expected().ifPresent(expected -> requireHash("SHA-256", sha256.toString(), expected.toString()));
+        condition.sha1().ifPresent(expected -> requireHash("SHA-1", digests.sha1().orElseThrow(), expected));
+        condition.sha512().ifPresent(expected -> requireHash("SHA-512", digests.sha512().orElseThrow(), expected));
         if (condition.onlyNew() || condition.noneMatch().contains(sha256)) {
             requireNew(sha256);
         }
         return digests;
+    }
+
+    private static void requireHash(String algorithm, String actual, String expected) {
+        if (!actual.equals(expected)) {
+            throw DIGEST_MISMATCH.because("these bytes have the " + algorithm + " " + actual + ", not " + expected);
+        }
     }
 
     private void requireNew(Digest sha256) {

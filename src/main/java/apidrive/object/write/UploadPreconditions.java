@@ -9,8 +9,8 @@ import apidrive.common.wire.Digest;
  * Conditions on the bytes of an object that a client stores.
  *
  * @param expected  the required SHA-256, if any
- * @param sha1      the required SHA-1, if any, in lower-case hexadecimal
- * @param sha512    the required SHA-512, in the same form
+ * @param sha1      the required SHA-1, if any, in lower-case hexadecimal; only public bytes have one
+ * @param sha512    the required SHA-512, in the same form; only public bytes have one
  * @param onlyNew   whether to refuse the object if the network already has these bytes
  * @param noneMatch the object is refused if the network already has one with any of these SHA-256s
  */
