@@ -35,6 +35,7 @@ export function problemsOf(
     failures.length > 0 && unchecked(failures, tools),
     stores?.UnreadableStripes > 0 && unreadable(stores.UnreadableStripes),
     storage?.DamagedChunks > 0 && damaged(storage.DamagedChunks),
+    storage?.DamagedInlineFiles > 0 && damagedInline(storage.DamagedInlineFiles),
     ['low', 'full'].includes(storage?.Disk) && diskFull(storage.Disk === 'low' ? 'nearly full' : 'full', tools),
     ...away.map((server) => serverAway(server, away.length, tools)),
     here && repair && copies(repair, here),
@@ -80,6 +81,14 @@ const damaged = (chunks) => ({
   text: 'A good copy on another server replaces a damaged one. If there is none, “apidrive fsck” names the files '
     + 'to upload again.',
   actions: [['Show repairs', '#partitions']],
+});
+
+const damagedInline = (files) => ({
+  key: 'damaged-inline', state: 'damaged data',
+  title: `${plural(files, 'small file is', 'small files are')} damaged in the directory`,
+  text: 'Small files are stored in the directory’s database, so no other server can repair them. “apidrive fsck” '
+    + 'names the files to upload again.',
+  actions: [],
 });
 
 const diskFull = (level, tools) => ({

@@ -148,7 +148,7 @@ class InlineFilesTest {
         assertThat(ada.get(FILES + "ada/damaged").problem()).isEqualTo("chunk-damaged");
         assertThat(admin.json("POST", "/api/admin/fsck", "Part", "inline").one("Findings.Detail"))
                 .startsWith("ada/damaged");
-        awaitStorage(admin, storage -> storage.number("DamagedChunks").orElseThrow() == 1);
+        awaitStorage(admin, storage -> storage.number("DamagedInlineFiles").orElseThrow() == 1);
     }
 
     @Test

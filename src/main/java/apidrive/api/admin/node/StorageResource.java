@@ -38,7 +38,7 @@ public final class StorageResource {
     public Document storage() {
         Capacity room = inline.capacity();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
-                .with("DamagedChunks", damaged.result() + inline.damaged())
+                .with("DamagedChunks", damaged.result()).with("DamagedInlineFiles", inline.damaged())
                 .with("Uploads", directory.isUp() ? uploads.result() : null)
                 .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
     }
