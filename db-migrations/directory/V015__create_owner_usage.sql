@@ -81,12 +81,10 @@ CREATE FUNCTION directory.weigh(directory.dtfc_tombstone) RETURNS directory.weig
     SELECT 0, NULL::bigint, 0
 $$;
 
--- A quota counts bytes. The share of strangers counts slots: one for each leaf, and one for the root of a tree.
+-- A quota counts bytes. The share of strangers is a part of the slots, so it also counts the rows of two chunks: the
+-- root and the last leaf. The class OwnerLimits has the same rule.
 CREATE FUNCTION directory.cost(owner text, size bigint) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
-    SELECT CASE WHEN size IS NULL THEN 0
-                WHEN owner NOT LIKE 'address %' THEN size
-                WHEN size < 65536 THEN 65536
-                ELSE 65536 * ((size + 65535) / 65536 + 1) END
+    SELECT CASE WHEN size IS NULL THEN 0 WHEN owner LIKE 'address %' THEN size + 4096 ELSE size END
 $$;
 
 -- Twice what a row counts in the limit of a space: a public entry also has a right, and a version a content.

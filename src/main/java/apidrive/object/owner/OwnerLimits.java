@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.LeaseOwnerTable;
 import apidrive.cluster.replication.LeaseOwners;
 import apidrive.cluster.replication.write.WriteConcern;
@@ -30,6 +31,8 @@ public final class OwnerLimits {
     private static final long MAX_ROW_BYTES_WITH_TRASH = MAX_ROW_BYTES * 3 / 2;
     /** Beyond the quota, so that small uploads get the exact answer of their commit. */
     private static final long RUNNING_TOLERANCE = 16 << 20;
+    /** What a stranger's file counts beyond its size: the rows of its root and of its last leaf. */
+    private static final long CHUNK_ROW_BYTES = 2 * Slots.room(0);
 
     private final StrangersShare share;
     private final LeaseOwners leases;
@@ -235,8 +238,8 @@ public final class OwnerLimits {
     private Optional<ProblemException> refusal(long ofAddress, long ofAll) {
         return share.ofOneAddress().filter(limit -> ofAddress > limit)
                 .map(limit -> QUOTA_EXCEEDED.because("without signing in, one address may store " + limit
-                        + " bytes here, where each chunk and file counts as at least 64 KiB; sign in, or delete "
-                        + "files and empty the trash"))
+                        + " bytes here, where a single chunk counts as 64 KiB and a file as 5 KiB more than its size; "
+                        + "sign in, or delete files and empty the trash"))
                 .or(() -> share.ofAll().filter(limit -> ofAll > limit).map(limit -> QUOTA_EXCEEDED.because(
                         "clients that have not signed in have used up their share of this drive; sign in")));
     }
@@ -251,7 +254,7 @@ public final class OwnerLimits {
         if (size < 0 || !owner.isStranger()) {
             return Math.max(0, size);
         }
-        return Chunk.MAX_BYTES * (size < Chunk.MAX_BYTES ? 1 : (size - 1) / Chunk.MAX_BYTES + 2);
+        return size + CHUNK_ROW_BYTES;
     }
 
     private static void require(Optional<ProblemException> refusal) {

@@ -40,6 +40,7 @@ import apidrive.testing.TestFiles;
 class StrangersTest {
     private static final int SLOT = Chunk.MAX_BYTES;
     private static final int ADDRESS_SLOTS = 20;  // of 800: a quarter of a tenth
+    private static final int FILE_OVERHEAD = 4_096;  // bytes that a stranger's file counts beyond its size and rows
     private static final String FILES = TestFiles.FILES;
     private static final String TUS = "/api/drive/upload";
     private static final Random RANDOM = new Random(1);
@@ -200,16 +201,29 @@ class StrangersTest {
     }
 
     @Test
-    void copies_of_an_empty_file_count_and_deleting_makes_room() {
-        eve.put(FILES + "public/tree/empty", "").is(201);
+    void small_files_count_by_their_size_but_not_less_than_they_take() {
+        String room = "SELECT sum(room) FROM apidrive.slot_shard";
+        long before = node.database().number(room);
+
+        IntStream.rangeClosed(0, ADDRESS_SLOTS).forEach(i -> eve.put(FILES + "public/" + i, random(i)).is(201));
+        eve.put(FILES + "public/two-leaves", random(SLOT + 1)).is(201);
+
+        assertThat(admin.get("strangers").ok().number("Used").orElseThrow())
+                .isBetween(node.database().number(room) - before, 3L * SLOT);
+    }
+
+    @Test
+    void copies_of_a_file_count_and_deleting_makes_room() {
+        byte[] slot = random(SLOT - FILE_OVERHEAD);
+        eve.put(FILES + "public/tree/file", slot).is(201);
 
         List<Integer> answers = TestClient.concurrently(2 * ADDRESS_SLOTS,
                 i -> eve.post(FILES + "public/tree/?copy=tree" + i + "/").status());
 
         assertThat(answers.stream().filter(status -> status != 507)).hasSize(ADDRESS_SLOTS - 2);
-        eve.put(FILES + "public/more", "more").is(507);
-        eve.delete(FILES + "public/tree/empty").is(204);
-        eve.put(FILES + "public/more", "more").is(201);
+        eve.put(FILES + "public/more", slot).is(507);
+        eve.delete(FILES + "public/tree/file").is(204);
+        eve.put(FILES + "public/more", slot).is(201);
     }
 
     @Test
@@ -267,9 +281,10 @@ class StrangersTest {
     @Test
     void unfinished_uploads_count_from_their_creation() {
         create(eve, ADDRESS_SLOTS * SLOT).is(507);
+        eve.put("/api/drive/object", random((ADDRESS_SLOTS - 1) * SLOT)).is(201);
 
-        assertThat(IntStream.range(0, 2 * ADDRESS_SLOTS).filter(i -> create(eve, 100).status() == 201))
-                .hasSize(ADDRESS_SLOTS - 1);
+        assertThat(IntStream.range(0, SLOT / FILE_OVERHEAD).map(i -> create(eve, 100).status()))
+                .startsWith(201).endsWith(507);
     }
 
     @Test
@@ -283,7 +298,7 @@ class StrangersTest {
         assertThat(admin.get("strangers").ok().number("Bytes")).hasValue(15L * SLOT);
         String next = create(eve, 2 * SLOT).is(201).header("Location");
         assertThat(Stream.generate(() -> append(next, 2 * SLOT, wrong).status()).limit(3))
-                .containsExactly(460, 507, 507);
+                .containsExactly(460, 460, 507);
     }
 
     @Test
