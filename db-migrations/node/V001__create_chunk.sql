@@ -110,16 +110,17 @@ COMMENT ON TABLE apidrive.deferred_delete IS 'One row per deleted chunk whose by
 COMMENT ON COLUMN apidrive.deferred_delete.id IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive.deferred_delete.expiry_partition IS 'Number of the partition that holds the bytes';
 
--- Returns the bytes of the node's capacity that data of this size takes: 2 KiB more, for its rows, but at most the
--- whole slots that hold it. The class Slots has the same rule.
-CREATE FUNCTION apidrive.room(size integer) RETURNS integer LANGUAGE sql IMMUTABLE AS $$
-    SELECT LEAST(size + 2048, ((size - 1) / 65536 + 1) * 65536)
-$$;
-
--- A chunk in the partition for pinned chunks counts by its size. Any other takes a whole slot.
+-- Returns the bytes of the node's capacity that a chunk takes. In the partition for pinned chunks that is its size and
+-- 2 KiB for its rows, but at most the whole slots that hold it; the class Slots has the same rule. Any other chunk
+-- takes a whole slot. It calls no other function, because readers of the views may not use this schema.
 CREATE FUNCTION apidrive.chunk_room(expiry_partition integer, size integer) RETURNS integer
 LANGUAGE sql IMMUTABLE AS $$
-    SELECT CASE expiry_partition WHEN 0 THEN apidrive.room(size) ELSE 65536 END
+    SELECT CASE expiry_partition WHEN 0 THEN LEAST(size + 2048, ((size - 1) / 65536 + 1) * 65536) ELSE 65536 END
+$$;
+
+-- A piece counts like a pinned chunk.
+CREATE FUNCTION apidrive.room(size integer) RETURNS integer LANGUAGE sql IMMUTABLE AS $$
+    SELECT apidrive.chunk_room(0, size)
 $$;
 
 -- The count is split over rows so that concurrent transactions do not wait for each other. At every commit, the sums

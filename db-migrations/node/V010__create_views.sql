@@ -29,7 +29,7 @@ COMMENT ON COLUMN apidrive_view.chunks.copies IS 'Copies that the network should
 
 CREATE VIEW apidrive_view.expiry_calendar AS
 SELECT ((leased_until + (SELECT apidrive.real_time(now()) - now())) AT TIME ZONE 'UTC')::date AS day,
-       count(*) AS chunks, sum(size)::bigint AS bytes
+       count(*) AS chunks, sum(size)::bigint AS bytes, sum(apidrive.chunk_room(expiry_partition, size)) AS room
   FROM apidrive.chunk
  WHERE NOT is_pinned
  GROUP BY 1;
@@ -39,6 +39,7 @@ COMMENT ON VIEW apidrive_view.expiry_calendar IS
 COMMENT ON COLUMN apidrive_view.expiry_calendar.day IS 'Day in UTC';
 COMMENT ON COLUMN apidrive_view.expiry_calendar.chunks IS 'Number of chunks that expire on this day';
 COMMENT ON COLUMN apidrive_view.expiry_calendar.bytes IS 'Bytes of these chunks';
+COMMENT ON COLUMN apidrive_view.expiry_calendar.room IS 'Bytes of the slots that these chunks take; a slot has 65,536';
 
 CREATE VIEW apidrive_view.expiry_partitions AS
 SELECT expiry_partition, apidrive.real_time(starts_at) AS starts_at, apidrive.real_time(ends_at) AS ends_at,

@@ -55,3 +55,4 @@ export function span(seconds) {
 }
 
 export const GB = 1e9; // bytes
+export const SLOT_BYTES = 65_536;

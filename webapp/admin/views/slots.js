@@ -2,7 +2,7 @@
 
 import * as api from '../api.js';
 import { card, el, head, meter, svg, table } from '../dom.js';
-import { bytes, count, dayOf, percent, plural, span } from '../format.js';
+import { bytes, count, dayOf, percent, plural, SLOT_BYTES, span } from '../format.js';
 
 const CELLS = 400;
 const CELLS_PER_ROW = 50;
@@ -13,12 +13,12 @@ export const slots = {
   title: 'Slots',
   async show(view) {
     const found = await api.get('slots');
-    const groups = byExpiry(found).filter(({ chunks }) => chunks > 0);
+    const groups = byExpiry(found).filter(({ size }) => size > 0);
     view.replaceChildren(head('Slots', 'A slot is room for 64 KiB: one single chunk, or several small files'),
       card(`${count(found.Used)} of ${count(found.Total)} used, ${percent(found.Used, found.Total)}`,
         picture(found, groups),
-        el('ul', { class: 'key' }, groups.map(({ kind, label, chunks }) =>
-          el('li', { class: kind }, el('i'), `${label}: ${count(chunks)}`)))),
+        el('ul', { class: 'key' }, groups.map(({ kind, label, size }) =>
+          el('li', { class: kind }, el('i'), `${label}: ${count(size)}`)))),
       found.Calendar.length === 0 ? '' : calendar(found));
   },
 };
@@ -28,21 +28,21 @@ const dayIn = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice
 
 /** Groups the slots by how soon their chunks expire. */
 function byExpiry({ Calendar, Used, Free }) {
-  const sum = (days) => days.reduce((total, day) => total + day.Chunks, 0);
+  const sum = (days) => Math.ceil(days.reduce((total, day) => total + day.Room, 0) / SLOT_BYTES);
   const within = (days) => sum(Calendar.filter(({ Day }) => Day <= dayIn(days)));
   return [
-    { kind: 'soon', label: 'expiring by tomorrow', chunks: within(1) },
-    { kind: 'week', label: 'within a week', chunks: within(7) - within(1) },
-    { kind: 'later', label: 'expiring later', chunks: sum(Calendar) - within(7) },
-    { kind: 'kept', label: 'until deleted', chunks: Used - sum(Calendar) },
-    { kind: null, label: 'free', chunks: Free },
+    { kind: 'soon', label: 'expiring by tomorrow', size: within(1) },
+    { kind: 'week', label: 'within a week', size: within(7) - within(1) },
+    { kind: 'later', label: 'expiring later', size: sum(Calendar) - within(7) },
+    { kind: 'kept', label: 'until deleted', size: Used - sum(Calendar) },
+    { kind: null, label: 'free', size: Free },
   ];
 }
 
 /** Draws the slots as 400 cells. Each group gets at least one cell. */
 function picture({ Total, Used }, groups) {
-  const kinds = groups.flatMap(({ kind, chunks }) =>
-    Array(Math.max(1, Math.round(chunks / Math.max(Total, Used, chunks) * CELLS))).fill(kind));
+  const kinds = groups.flatMap(({ kind, size }) =>
+    Array(Math.max(1, Math.round(size / Math.max(Total, Used, size) * CELLS))).fill(kind));
   return svg('svg', {
     class: 'slots', viewBox: `0 0 ${CELLS_PER_ROW * CELL} ${CELLS / CELLS_PER_ROW * CELL}`, 'aria-hidden': 'true',
   }, Array.from({ length: CELLS }, (_, i) => svg('rect', {

@@ -2,13 +2,12 @@
 
 import { el, meter, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
-import { bytes, count, percent, span } from '../../format.js';
+import { bytes, count, percent, span, SLOT_BYTES } from '../../format.js';
 import { STATES, isOffline, page } from './members.js';
 
 const FILTER_THRESHOLD = 8; // servers; a shorter list has no filter
 const ID_CHARS = 8; // characters of an id that are shown
 const DEFAULT_GROUP = 'default';
-const SLOT_BYTES = 65_536;
 const STATE_CLASSES = { active: '', dead: 'bad', left: 'faint' };
 
 export class Servers {

@@ -77,6 +77,8 @@ class ChunkRoomTest {
 
         assertThat(get(store, SMALL.id(), NOON)).isPresent();
         assertRoom(Slots.room(SMALL.size()));
+        assertThat(tenant.number("SELECT room FROM apidrive_view.expiry_calendar"))
+                .isEqualTo(Slots.room(SMALL.size()));
         sweep(store);
         assertRoom(0);
     }

@@ -27,7 +27,7 @@ class ViewsTest {
             entry("chunks", "id uuid, size int4, sha256 text, stored_at timestamptz, leased_until timestamptz, "
                     + "is_pinned bool, "
                     + "damaged_at timestamptz, checked_at timestamptz, expiry_partition int4, copies int2"),
-            entry("expiry_calendar", "day date, chunks int8, bytes int8"),
+            entry("expiry_calendar", "day date, chunks int8, bytes int8, room int8"),
             entry("expiry_partitions",
                     "expiry_partition int4, starts_at timestamptz, ends_at timestamptz, partition text, bytes int8"),
             entry("slots", "used int8, bytes int8, deferred_deletes int8"),
@@ -107,7 +107,8 @@ class ViewsTest {
         assertThat(rows("SELECT size || ' ' || is_pinned || ' ' || length(sha256) FROM apidrive_view.chunks ORDER BY "
                 + "size"))
                 .containsExactly("3 false 64", "7 false 64");
-        assertThat(rows("SELECT chunks || ' ' || bytes FROM apidrive_view.expiry_calendar")).containsExactly("2 10");
+        assertThat(rows("SELECT chunks || ' ' || bytes || ' ' || room FROM apidrive_view.expiry_calendar"))
+                .containsExactly("2 10 131072");
         assertThat(rows("SELECT used || ' ' || bytes FROM apidrive_view.slots")).containsExactly("2 10");
         assertThat(rows(
                 "SELECT partition FROM apidrive_view.expiry_partitions WHERE ends_at > now() AND bytes > 0"))

@@ -26,7 +26,8 @@ public final class ChunkTable {
             SELECT count(*) FROM apidrive_view.chunks
              WHERE damaged_at IS NOT NULL AND (is_pinned OR leased_until > now())
                AND NOT EXISTS (SELECT FROM apidrive_view.blocks WHERE blocks.chunk = id)""";
-    private static final String CALENDAR = "SELECT day, chunks, bytes FROM apidrive_view.expiry_calendar ORDER BY day";
+    private static final String CALENDAR =
+            "SELECT day, chunks, bytes, room FROM apidrive_view.expiry_calendar ORDER BY day";
 
     /**
      * One chunk.
@@ -47,8 +48,8 @@ public final class ChunkTable {
     public record Block(ChunkId id, Instant since, boolean hasBytes) {
     }
 
-    /** The chunks that expire on one day (UTC). */
-    public record Day(LocalDate day, long chunks, long bytes) {
+    /** The chunks that expire on one day (UTC). {@code room} is the bytes of the slots that they take. */
+    public record Day(LocalDate day, long chunks, long bytes, long room) {
     }
 
     private final Database database;
@@ -71,7 +72,7 @@ public final class ChunkTable {
     /** Returns the days on which leases end, in order. Reads every row, which takes about 300 ms per million. */
     public List<Day> calendar() {
         return database.rows(CALENDAR,
-                row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3)));
+                row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3), row.getLong(4)));
     }
 
     /** Counts the damaged chunks that are neither expired nor blocked. Reads every row. */

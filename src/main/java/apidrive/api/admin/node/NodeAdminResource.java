@@ -60,7 +60,7 @@ public final class NodeAdminResource {
         return new Document().with("Total", slots.total()).with("Used", slots.used()).with("Free", slots.free())
                 .with("LifetimeSeconds", chunks.lifetime().toSeconds())
                 .with("Calendar", table.calendar().stream().map(day -> new Document().with("Day", day.day().toString())
-                        .with("Chunks", day.chunks()).with("Bytes", day.bytes())).toList());
+                        .with("Chunks", day.chunks()).with("Bytes", day.bytes()).with("Room", day.room())).toList());
     }
 
     @GET

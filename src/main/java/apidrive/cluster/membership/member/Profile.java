@@ -16,7 +16,7 @@ import apidrive.common.wire.NodeId;
  * @param url where it answers: http or https with a host, without user, query or fragment; at most 256 bytes
  * @param zone its failure domain, at most 64 bytes; may be empty
  * @param group the group it belongs to, at most 64 bytes; may be empty
- * @param slots its capacity in chunks, 0 or more
+ * @param slots its capacity in slots of 64 KiB, 0 or more
  * @param weight its relative share of the placement, normally equal to its slots; 0 excludes it
  * @param preferred whether readers should ask it before others
  * @param declared its announced state
