@@ -1,6 +1,7 @@
-// The slots of this server, and when their chunks expire.
+// The slots of this server, when their chunks expire, and the small files that take none.
 
 import * as api from '../api.js';
+import { lacksDirectory } from '../directory.js';
 import { card, el, head, meter, svg, table } from '../dom.js';
 import { bytes, count, dayOf, percent, plural, SLOT_BYTES, span } from '../format.js';
 
@@ -12,16 +13,28 @@ const DAY_MS = 86_400_000;
 export const slots = {
   title: 'Slots',
   async show(view) {
-    const found = await api.get('slots');
+    const [found, storage] = await Promise.all([api.get('slots'), api.get('storage').catch(ignoreMissingDirectory)]);
     const groups = byExpiry(found).filter(({ size }) => size > 0);
     view.replaceChildren(head('Slots', 'A slot is room for 64 KiB: one single chunk, or several small files'),
       card(`${count(found.Used)} of ${count(found.Total)} used, ${percent(found.Used, found.Total)}`,
         picture(found, groups),
         el('ul', { class: 'key' }, groups.map(({ kind, label, size }) =>
           el('li', { class: kind }, el('i'), `${label}: ${count(size)}`)))),
+      storage?.InlineBytes > 0 ? smallFiles(storage) : '',
       found.Calendar.length === 0 ? '' : calendar(found));
   },
 };
+
+function ignoreMissingDirectory(error) {
+  if (!lacksDirectory(error)) {
+    throw error;
+  }
+}
+
+const smallFiles = ({ InlineBytes, MaxInlineBytes }) => card('Small files in the directory',
+  el('p', { class: 'hint' }, 'Private files of up to 4 KiB take no slots, but count as used space. '
+    + 'Beyond this limit, new ones take slots like other files, which is slower.'),
+  meter(InlineBytes, MaxInlineBytes, `${bytes(InlineBytes)} of ${bytes(MaxInlineBytes)}`));
 
 /** The day (UTC) that is `days` after today. */
 const dayIn = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);

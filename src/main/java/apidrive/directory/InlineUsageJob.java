@@ -91,6 +91,16 @@ public final class InlineUsageJob implements Job {
         return new Capacity(slots.total(), Math.max(0, slots.free() - bytes.get()));
     }
 
+    /** Returns the bytes that the inline contents take, with their rows. */
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /** Returns the {@link #bytes} beyond which this node stores small files as chunks. */
+    public long maxBytes() {
+        return maxBytes;
+    }
+
     /** Returns the number of inline contents whose bytes did not match their hash at the last count. */
     public long damaged() {
         return damaged;

@@ -41,13 +41,14 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         return survivedLosses() > 0 ? State.SAFE : State.UNPROTECTED;
     }
 
-    /** Returns two sentences: where the files are, and what they survive. */
+    /** Says where the files are and what they survive; a third sentence names those that are stored inline. */
     public String summary() {
         Layout layout = policy.layout();
         int pieces = layout.requiredPieces(servers);
         String form = layout.data() > 1 ? layout.data() + " + " + layout.parity() + " pieces"
                 : pieces + (pieces == 1 ? " copy" : " copies");
-        return subject() + " " + form + " " + place(layout.location()) + ". " + safety();
+        return subject() + " " + form + " " + place(layout.location()) + ". " + safety()
+                + (report.inlineBytes() > 0 ? " Files of up to 4 KiB usually stay in the directory instead." : "");
     }
 
     /** Says why files that are waiting cannot begin to move; empty if enough stores can take pieces. */

@@ -158,6 +158,12 @@ class InlineFilesTest {
             TestClient ben = invite(owner, "ben");
             ben.put(FILES + "ben/first", random(4_096)).is(201);
             awaitStorage(owner, storage -> storage.number("UsedBytes").orElseThrow() == 5_120);
+            Document storage = owner.get("/api/admin/storage").document();
+            assertThat(storage.number("InlineBytes")).hasValue(5_120);
+            assertThat(storage.number("MaxInlineBytes")).hasValue(8_192);
+            Document space = ben.get("/api/drive/storage/spaces/ben").ok();
+            assertThat(space.number("InlineBytes")).hasValue(4_096);
+            assertThat(space.text("Summary").orElseThrow()).contains("in the directory");
 
             assertThat(IntStream.range(0, 40).map(i -> ben.put(FILES + "ben/" + i, random(4_096)).status()))
                     .startsWith(201).endsWith(507);

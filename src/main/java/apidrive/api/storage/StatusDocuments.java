@@ -25,8 +25,8 @@ final class StatusDocuments {
         StorageReport report = status.report();
         return new Document().with("Space", name).with("State", status.state().name().toLowerCase(Locale.ROOT))
                 .with("Summary", status.summary()).with("Policy", PolicyDocuments.write(status.policy()))
-                .with("ChunkBytes", report.chunkBytes()).with("MovedBytes", report.movedBytes())
-                .with("WaitingBytes", report.waitingBytes())
+                .with("ChunkBytes", report.chunkBytes()).with("InlineBytes", report.inlineBytes())
+                .with("MovedBytes", report.movedBytes()).with("WaitingBytes", report.waitingBytes())
                 .with("DegradedStripes", report.degraded()).with("UnreadableStripes", report.unreadable())
                 .with("Error", error(status, caller).orElse(null)).with("Stores", stores(report.stores(), caller));
     }

@@ -106,6 +106,15 @@ class OverviewPageIT {
     }
 
     @Test
+    void shows_the_small_files_in_the_directory_beside_the_slots() {
+        browser.show("slots");
+
+        assertThat(browser.text()).contains("Small files in the directory", " of 4.1 MB");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("admin-small-files");
+    }
+
+    @Test
     void lists_a_full_disk() {
         try (TestNode full = TestNode.start()) {  // a node reports a full disk for some minutes
             full.database().execute("""

@@ -39,6 +39,7 @@ public final class StorageResource {
         Capacity room = inline.capacity();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
                 .with("DamagedChunks", damaged.result()).with("DamagedInlineFiles", inline.damaged())
+                .with("InlineBytes", inline.bytes()).with("MaxInlineBytes", inline.maxBytes())
                 .with("Uploads", directory.isUp() ? uploads.result() : null)
                 .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
     }
