@@ -243,7 +243,7 @@ COMMENT ON COLUMN directory.content.content IS
     'Pin of the chunks. A move gives it to a second space; it is released some days after no version uses it';
 COMMENT ON COLUMN directory.content.root IS 'SHA-256 of the root chunk';
 COMMENT ON COLUMN directory.content.size IS 'Size in bytes';
-COMMENT ON COLUMN directory.content.sha1 IS 'SHA-1 of the bytes; null in private spaces';
+COMMENT ON COLUMN directory.content.sha1 IS 'SHA-1 of the bytes; in private spaces null unless the upload needed it';
 COMMENT ON COLUMN directory.content.sha256 IS
     'SHA-256 of the bytes; if they were uploaded in parts, the SHA-256 of the SHA-256s of the parts';
 COMMENT ON COLUMN directory.content.sha512 IS 'SHA-512 of the bytes; null in private spaces';

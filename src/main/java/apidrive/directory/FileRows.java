@@ -146,7 +146,9 @@ public final class FileRows {
             return ObjectDigests.ofParts(sha256, parts);
         }
         byte[] sha1 = row.getBytes("sha1");
-        return sha1 == null ? ObjectDigests.ofSha256(sha256) : ObjectDigests.of(sha1, sha256, row.getBytes("sha512"));
+        byte[] sha512 = row.getBytes("sha512");
+        return sha512 == null ? ObjectDigests.ofPrivate(Optional.ofNullable(sha1), sha256)
+                : ObjectDigests.of(sha1, sha256, sha512);
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row) throws SQLException {

@@ -23,7 +23,10 @@ public final class ObjectHasher {
         this.isPrivate = isPrivate;
     }
 
-    /** Returns a hasher for the plain bytes of a private file. It sees all bytes that {@code shared} gets. */
+    /**
+     * Returns a hasher for the plain bytes of a private file. It sees all bytes that {@code shared} gets. If the
+     * protocol has added SHA-1 to that, the SHA-1 is kept too.
+     */
     public static ObjectHasher ofPrivate(MultiHasher shared) {
         Stream.of("MD5", "SHA-256").map(Digest::begin).forEach(shared::add);
         return new ObjectHasher(shared, true);
@@ -45,7 +48,7 @@ public final class ObjectHasher {
 
     /** Returns the digests of all bytes. No bytes may follow. */
     public ObjectDigests digests() {
-        return isPrivate ? ObjectDigests.ofSha256(hasher.digest("SHA-256"))
+        return isPrivate ? ObjectDigests.ofPrivate(hasher.digestIfAdded("SHA-1"), hasher.digest("SHA-256"))
                 : ObjectDigests.of(hasher.digest("SHA-1"), hasher.digest("SHA-256"), hasher.digest("SHA-512"));
     }
 

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
@@ -34,7 +35,7 @@ public record PrivateUpload(ObjectDigests digests, String md5) {
             if (!row.getBoolean(1)) {
                 throw MALFORMED.because("the header Apidrive-Key does not match this upload");
             }
-            return new PrivateUpload(ObjectDigests.ofSha256(row.getBytes(2)), row.getString(3));
+            return new PrivateUpload(ObjectDigests.ofPrivate(Optional.empty(), row.getBytes(2)), row.getString(3));
         }, key.hash(), root.uuid()).orElseThrow(() ->
                 OBJECT_NOT_FOUND.because("no private upload has this root; it may be deleted or expired"));
     }

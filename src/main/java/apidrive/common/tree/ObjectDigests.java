@@ -11,8 +11,8 @@ import apidrive.common.wire.Document;
 
 /**
  * The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. Public bytes have SHA-1, SHA-256 and
- * SHA-512, by which clients find them. A private file has only its SHA-256, or only a composite hash if it was
- * uploaded in parts. Ciphertext has none.
+ * SHA-512, by which clients find them. A private file has its SHA-256, and its SHA-1 if the protocol of the upload
+ * needed that; or only a composite hash if it was uploaded in parts. Ciphertext has none.
  *
  * @param composite the SHA-256 of the SHA-256s of N parts, followed by {@code -N}
  */
@@ -45,8 +45,9 @@ public record ObjectDigests(Optional<String> sha1, Optional<String> sha256, Opti
     }
 
     /** The digests of a private file. */
-    public static ObjectDigests ofSha256(byte[] sha256) {
-        return new ObjectDigests(Optional.empty(), Optional.of(HexFormat.of().formatHex(sha256)), Optional.empty(),
+    public static ObjectDigests ofPrivate(Optional<byte[]> sha1, byte[] sha256) {
+        HexFormat hex = HexFormat.of();
+        return new ObjectDigests(sha1.map(hex::formatHex), Optional.of(hex.formatHex(sha256)), Optional.empty(),
                 Optional.empty());
     }
 

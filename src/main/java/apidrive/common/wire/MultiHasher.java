@@ -4,6 +4,7 @@ import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
 
 /**
@@ -63,6 +64,11 @@ public final class MultiHasher {
     public byte[] digest(String algorithm) {
         catchUp();
         return results.computeIfAbsent(algorithm, name -> digests.get(name).digest());
+    }
+
+    /** Like {@link #digest}, but empty if the algorithm was not added. */
+    public Optional<byte[]> digestIfAdded(String algorithm) {
+        return Optional.of(algorithm).filter(digests::containsKey).map(this::digest);
     }
 
     /** Returns an independent copy of the current state, without the blocks. */

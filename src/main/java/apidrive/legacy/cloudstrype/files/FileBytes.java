@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import apidrive.common.tree.Label;
+import apidrive.common.wire.Digest;
 import apidrive.common.wire.Disposition;
+import apidrive.common.wire.HashingStream;
 import apidrive.directory.FilePath;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.EntryDetails;
@@ -69,6 +71,8 @@ record FileBytes(FilesParts parts) {
 
     private static Upload content(Call call, UploadBody body, String name) {
         Label label = UploadRequest.withHeaders(new Label(body.mediaType(name), Optional.empty()), call.request());
-        return new Upload(body.bytes(), -1, label, Map.of());
+        HashingStream bytes = HashingStream.of(body.bytes());
+        bytes.hasher().add(Digest.begin("SHA-1"));  // Cloudstrype reports it for every version
+        return new Upload(bytes, -1, label, Map.of());
     }
 }

@@ -339,8 +339,9 @@ class CloudstrypeFilesTest {
 
     @Test
     void saves_hashes_and_detects_the_type_by_name_or_content() {
-        assertThat(Stream.of("version.md5", "mime", "extension").map(upload(ada, "/t.csv", "hello")::one))
-                .containsExactly("5d41402abc4b2a76b9719d911017c592", "text/csv", ".csv");
+        assertThat(Stream.of("md5", "version.sha1", "mime", "extension").map(upload(ada, "/t.csv", "hello")::one))
+                .containsExactly("5d41402abc4b2a76b9719d911017c592", "aaf4c61ddcc5e8a2dabede0f3b482cd9aea9434d",
+                        "text/csv", ".csv");
         upload(ada, "/paper", "%PDF-1.4\n");
         upload(ada, "/page.html", "<script>");
 
