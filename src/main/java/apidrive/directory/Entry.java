@@ -9,8 +9,8 @@ import apidrive.directory.log.FolderTotal;
 /**
  * A file or folder in a listing.
  *
- * @param id      the number of its entry; 0 for a common prefix in S3
- * @param name    path relative to the folder that is listed, without a slash at the end; in S3, the key
+ * @param id      the number of its entry
+ * @param name    path relative to the folder that is listed, without a slash at the end
  * @param version the current version of a file, without {@linkplain FileRows#LISTED_COLUMNS metadata}; empty for a
  *                folder
  * @param total   what a folder contains; empty for a file, and in lists that do not read it

@@ -13,11 +13,10 @@ import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.Features;
 import apidrive.common.sql.Page;
-import apidrive.directory.Entry;
-import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyListing.Line;
 import apidrive.directory.s3.KeyQuery;
 import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.ListedKey;
 import apidrive.http.Answer;
 
 /** Answers ListObjects, ListObjectsV2 and ListObjectVersions. A page continues after its last key or common prefix. */
@@ -46,7 +45,7 @@ record ObjectListings(S3Storage storage, S3Call call) {
 
     private Answer listVersion1() {
         KeyQuery query = query(parameter("marker"));
-        Page<Line<Entry>> page = storage.listing().objects(call.space(), call.bucket(), call.caller(), query);
+        Page<Line<ListedKey>> page = storage.listing().objects(call.space(), call.bucket(), call.caller(), query);
         return call.answer(root("ListBucketResult", query, page).add("Marker", encode(parameter("marker")))
                 .add("NextMarker", nextMarker(page)).addAll(objects(page, true)).addAll(prefixes(page)));
     }
@@ -54,7 +53,7 @@ record ObjectListings(S3Storage storage, S3Call call) {
     private Answer listVersion2() {
         KeyQuery query = query(nonEmpty("continuation-token").map(ObjectListings::name)
                 .orElse(parameter("start-after")));
-        Page<Line<Entry>> page = storage.listing().objects(call.space(), call.bucket(), call.caller(), query);
+        Page<Line<ListedKey>> page = storage.listing().objects(call.space(), call.bucket(), call.caller(), query);
         return call.answer(root("ListBucketResult", query, page).add("KeyCount", page.items().size())
                 .add("ContinuationToken", call.request().parameter("continuation-token"))
                 .add("StartAfter", call.request().parameter("start-after").map(this::encode))
@@ -75,10 +74,10 @@ record ObjectListings(S3Storage storage, S3Call call) {
                 .add("IsTruncated", page.continuesAfter().isPresent());
     }
 
-    private Stream<XmlElement> objects(Page<Line<Entry>> page, boolean hasOwner) {
-        return page.items().stream().flatMap(line -> line.value().stream()).map(entry -> {
-            XmlElement object = withFile(XmlElement.of("Contents").add("Key", encode(entry.name()))
-                    .add("LastModified", entry.storedAt()), entry.version());
+    private Stream<XmlElement> objects(Page<Line<ListedKey>> page, boolean hasOwner) {
+        return page.items().stream().flatMap(line -> line.value().stream()).map(key -> {
+            XmlElement object = withFile(XmlElement.of("Contents").add("Key", encode(key.name()))
+                    .add("LastModified", key.storedAt()), ObjectHeaders.quotedTag(key.entityTag()), key.size());
             return hasOwner ? object.add(call.owner("Owner")) : object;
         });
     }
@@ -87,12 +86,12 @@ record ObjectListings(S3Storage storage, S3Call call) {
         XmlElement element = XmlElement.of(version.isDeleteMarker() ? "DeleteMarker" : "Version")
                 .add("Key", encode(key)).add("VersionId", version.id()).add("IsLatest", version.isLatest())
                 .add("LastModified", version.storedAt()).add(call.owner("Owner"));
-        return version.isDeleteMarker() ? element : withFile(element, version.file());
+        return version.isDeleteMarker() ? element
+                : withFile(element, ObjectHeaders.entityTag(version.file()), version.size());
     }
 
-    private static XmlElement withFile(XmlElement element, Optional<FileVersion> file) {
-        return element.add("ETag", ObjectHeaders.entityTag(file))
-                .add("Size", file.map(one -> one.object().size()).orElse(0L)).add("StorageClass", Features.STANDARD);
+    private static XmlElement withFile(XmlElement element, String entityTag, long size) {
+        return element.add("ETag", entityTag).add("Size", size).add("StorageClass", Features.STANDARD);
     }
 
     private <T> Stream<XmlElement> prefixes(Page<Line<T>> page) {

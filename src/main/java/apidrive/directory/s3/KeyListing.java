@@ -33,11 +33,11 @@ public final class KeyListing {
     }
 
     /** Returns a page of the current objects. */
-    public Page<Line<Entry>> objects(String space, String name, Caller caller, KeyQuery wanted) {
+    public Page<Line<ListedKey>> objects(String space, String name, Caller caller, KeyQuery wanted) {
         return page(space, name, caller, wanted, (connection, bucket, query) -> {
-            Page<Entry> rows = new KeyWalk(connection, bucket, query).current();
+            Page<ListedKey> rows = new KeyWalk(connection, bucket, query).current();
             return new Page<>(rows.items().stream().map(row -> new Line<>(row.name(),
-                    Optional.of(row).filter(any -> row.id() != KeyHistory.NO_ENTRY))).toList(),
+                    Optional.of(row).filter(any -> row.entry() != KeyHistory.NO_ENTRY))).toList(),
                     rows.hasMore());
         });
     }

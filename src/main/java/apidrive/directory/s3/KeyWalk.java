@@ -19,8 +19,6 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
 import apidrive.directory.Entry;
 import apidrive.directory.EntryRows;
-import apidrive.directory.FileRows;
-import apidrive.directory.FileVersion;
 
 /**
  * Finds the keys and common prefixes for a page of an S3 listing. The calling method owns the transaction.
@@ -30,56 +28,73 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
     private static final int MAX_STEPS = 4_000;
     /**
      * Walks the tree in the order of the keys. {@code folders} and the {@code lengths} of their paths are a stack of
-     * height {@code depth}; {@code lowest} begins with each of these paths. Each step reads one index row: the first
-     * child of the current folder whose path is at least {@code lowest}. It then leaves the folder if there is no
-     * child, skips all keys with the child's common prefix, or enters the child. PostgreSQL runs only as many steps as
-     * LIMIT needs. Keys contain characters from chr(1) on.
+     * height {@code depth}; {@code lowest} begins with each of these paths. Each step finds the first child of the
+     * current folder whose path is at least {@code lowest}. It then leaves the folder if there is no child, skips all
+     * keys with the child's common prefix, or enters the child. If the child is a file, and the delimiter cannot be in
+     * a name, the step covers all files up to the next subfolder.
+     *
+     * <p>A step that has found keys returns them as a range of the index, from {@code first_key} to before
+     * {@code end_key}. PostgreSQL runs only as many steps as LIMIT needs. Keys contain characters from chr(1) on.
      */
     private static final String WALK = """
             WITH RECURSIVE given AS NOT MATERIALIZED (
-                SELECT ?::integer AS space, ?::text AS prefix, NULLIF(?::text, '') AS delimiter,
-                       '%3$s' AS after_all),
-            walk (step, folders, lengths, depth, lowest, name, entry, version, stored_at) AS (
-                SELECT 0, ?::bigint[], ?::integer[], ?::integer, ?::text COLLATE "C", NULL::text COLLATE "C",
-                       NULL::bigint, NULL::integer, NULL::timestamptz
+                SELECT ?::integer AS space, ?::text AS prefix, NULLIF(?::text, '') AS delimiter, ?::integer AS wanted,
+                       '%2$s' AS after_all),
+            walk (step, folders, lengths, depth, lowest, folder, above, common, first_key, end_key) AS (
+                SELECT 0, ?::bigint[], ?::integer[], ?::integer, ?::text COLLATE "C", NULL::bigint,
+                       NULL::text COLLATE "C", NULL::text COLLATE "C", NULL::text COLLATE "C", NULL::text COLLATE "C"
                  UNION ALL
                 SELECT step + 1, folders[:depth] || child.entry, lengths[:depth] || length(path),
                        CASE WHEN path IS NULL THEN depth - 1
-                            WHEN common IS NOT NULL THEN length(common) - length(replace(left(common, -1), '/', ''))
+                            WHEN child.common IS NOT NULL
+                            THEN length(child.common) - length(replace(left(child.common, -1), '/', ''))
                             WHEN child.version IS NULL THEN depth + 1
                             ELSE depth END,
-                       COALESCE(common || after_all, path || CASE WHEN is_key THEN chr(1) ELSE '' END,
+                       COALESCE(child.common || after_all, child.above || range.end_key, path,
                                 left(lowest, lengths[depth]) || after_all),
-                       CASE WHEN is_key THEN COALESCE(common, path) END,
-                       CASE WHEN common IS NULL THEN child.entry END, child.version, child.stored_at
+                       folders[depth], child.above, child.common, CASE WHEN is_key THEN key END, range.end_key
                   FROM given, walk
                   LEFT JOIN LATERAL (
                        SELECT *, CASE WHEN is_key THEN left(path, length(prefix) + length(delimiter) - 1
                                  + NULLIF(strpos(substr(path, length(prefix) + 1), delimiter), 0)) END AS common
-                         FROM (SELECT entry, version, stored_at, left(lowest, lengths[depth]) || key AS path,
+                         FROM (SELECT entry, version, key, left(lowest, lengths[depth]) AS above,
+                                      left(lowest, lengths[depth]) || key AS path,
                                       version IS NOT NULL OR is_explicit AS is_key
                                  FROM directory.entry
                                 WHERE space = given.space AND parent = folders[depth]
                                   AND key >= substr(lowest, lengths[depth] + 1)
                                 ORDER BY key LIMIT 1) AS first OFFSET 0) AS child ON true
-                 WHERE depth > 0 AND step < %2$d AND (path IS NULL OR starts_with(path, prefix)))
-            SELECT page.*, current.*
-              FROM given, (SELECT name, entry, stored_at, version,
-                                  CASE WHEN step = %2$d THEN lowest END AS resume_at
-                             FROM walk WHERE name IS NOT NULL OR step = %2$d LIMIT ?) AS page
+                 CROSS JOIN LATERAL (
+                       SELECT CASE WHEN version IS NOT NULL AND child.common IS NULL AND COALESCE(delimiter, '/') = '/'
+                                   THEN LEAST(substr(prefix, lengths[depth] + 1) || after_all, (
+                                        SELECT key FROM directory.entry
+                                         WHERE space = given.space AND parent = folders[depth] AND right(key, 1) = '/'
+                                           AND key > child.key ORDER BY key LIMIT 1))
+                                   WHEN is_key THEN key || chr(1) END AS end_key OFFSET 0) AS range
+                 WHERE depth > 0 AND step < %1$d AND (path IS NULL OR starts_with(path, prefix)))
+            SELECT name, entry, stored_at, size, COALESCE(multipart_tag, encode(md5, 'hex')), resume_at
+              FROM given, (SELECT COALESCE(common, above || key) AS name, CASE WHEN common IS NULL THEN entry END,
+                                  stored_at, version, CASE WHEN step = %1$d THEN lowest END
+                             FROM given, walk LEFT JOIN LATERAL (
+                                  SELECT entry, key, version, stored_at FROM directory.entry
+                                   WHERE space = given.space AND parent = folder AND key >= first_key AND key < end_key
+                                   ORDER BY key LIMIT wanted) AS listed ON true
+                            WHERE first_key IS NOT NULL OR step = %1$d
+                            LIMIT (SELECT wanted FROM given)) AS page (name, entry, stored_at, version, resume_at)
               LEFT JOIN LATERAL (
-                   SELECT %1$s FROM directory.version JOIN directory.content USING (space, content)
+                   SELECT size, multipart_tag, md5 FROM directory.version JOIN directory.content USING (space, content)
                     WHERE space = given.space AND entry = page.entry AND version = page.version LIMIT 1) AS current
                 ON true
-             ORDER BY name""".formatted(FileRows.LISTED_COLUMNS, MAX_STEPS, FileName.AFTER_ALL);
+             ORDER BY name""".formatted(MAX_STEPS, FileName.AFTER_ALL);
     private static final String NEXT_DELETED = """
             SELECT key FROM directory.deleted_key AS deleted
              WHERE space = ? AND bucket = ? AND key >= ? AND key < ? AND %s
              ORDER BY key LIMIT 1""".formatted(KeyHistory.IS_KEPT);
 
     /** Returns the keys that have an object now, and their common prefixes, in order. */
-    Page<Entry> current() throws SQLException {
-        PageBuilder<Entry> page = new PageBuilder<>(PageLimit.ofAnswer(query.limit()), Entry::textBytes);
+    Page<ListedKey> current() throws SQLException {
+        PageBuilder<ListedKey> page =
+                new PageBuilder<>(PageLimit.ofAnswer(query.limit()), key -> PageLimit.bytes(key.name()));
         Optional<String> lowest = Optional.of(query.lowestAfter(query.after()));
         while (lowest.isPresent() && !page.isComplete()) {
             lowest = walk(lowest.get(), page);
@@ -103,24 +118,23 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
             last = query.commonPrefix(key.get()).orElse(key.get());
             names.put(last, KeyHistory.NO_ENTRY);
         }
-        Page<Entry> current = current();
-        current.items().forEach(row -> names.put(row.name(), row.id()));
+        Page<ListedKey> current = current();
+        current.items().forEach(row -> names.put(row.name(), row.entry()));
         // A deleted key beyond the end of that page would make the next page skip the current keys in between.
         current.continuesAfter().ifPresent(end -> names.tailMap(end.name(), false).clear());
         return new Page<>(List.copyOf(names.entrySet()), current.hasMore());
     }
 
     /** Adds keys to a page. Returns where to resume if the statement has used all its steps. */
-    private Optional<String> walk(String lowest, PageBuilder<Entry> page) throws SQLException {
+    private Optional<String> walk(String lowest, PageBuilder<ListedKey> page) throws SQLException {
         Map<Integer, Long> folders = foldersAbove(lowest);
         AtomicReference<String> resumeAt = new AtomicReference<>();
         page.readPresent(connection, WALK, row -> {
             resumeAt.set(row.getString("resume_at"));
-            return row.getString(1) == null ? Optional.empty() : Optional.of(row(row));
-        }, bucket.space(), query.prefix(), query.delimiter(),
+            return row.getString(1) == null ? Optional.empty() : Optional.of(listedKey(row));
+        }, bucket.space(), query.prefix(), query.delimiter(), page.wanted(),
                 connection.createArrayOf("bigint", folders.values().toArray()),
-                connection.createArrayOf("integer", folders.keySet().toArray()), folders.size(), lowest,
-                page.wanted());
+                connection.createArrayOf("integer", folders.keySet().toArray()), folders.size(), lowest);
         return Optional.ofNullable(resumeAt.get());
     }
 
@@ -139,10 +153,8 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
         return folders;
     }
 
-    private static Entry row(ResultSet row) throws SQLException {
-        String name = row.getString(1);
-        Optional<FileVersion> file = row.getObject("file_version") == null ? Optional.empty()
-                : Optional.of(FileRows.version(row, name.substring(name.lastIndexOf('/') + 1)));
-        return new Entry(row.getLong(2), name, Instants.instant(row, 3), file);
+    private static ListedKey listedKey(ResultSet row) throws SQLException {
+        return new ListedKey(row.getString(1), row.getLong(2), Instants.instant(row, 3), row.getLong(4),
+                Optional.ofNullable(row.getString(5)));
     }
 }

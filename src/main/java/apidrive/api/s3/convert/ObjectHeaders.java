@@ -75,7 +75,12 @@ public final class ObjectHeaders {
 
     /** The ETag, in its quotes. A folder, which has no file, is an empty object. */
     public static String entityTag(Optional<FileVersion> file) {
-        return '"' + file.map(FileVersion::entityTagOfS3).orElse(EMPTY_MD5) + '"';
+        return quotedTag(file.map(FileVersion::entityTagOfS3));
+    }
+
+    /** Puts an ETag in quotes. A folder has none, and gets that of an empty object. */
+    public static String quotedTag(Optional<String> entityTag) {
+        return '"' + entityTag.orElse(EMPTY_MD5) + '"';
     }
 
     /** The id of a version for a header; empty in a bucket that never had versioning. */

@@ -43,7 +43,7 @@ public final class XmlKeys {
 
     /** Returns the marker of the page after this key. With U+FFFD in it, that page would skip keys. */
     public static String marker(String key) {
-        return XmlElement.INVALID_CHARACTER.matcher(key).find() ? ENCODED + FileUrl.encoded(key) : key;
+        return key.chars().anyMatch(XmlElement::isInvalid) ? ENCODED + FileUrl.encoded(key) : key;
     }
 
     /** Returns the key that a {@link #marker} stands for. Throws MALFORMED. */

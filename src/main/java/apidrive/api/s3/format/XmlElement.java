@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -32,9 +32,6 @@ public final class XmlElement {
     public static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
     public static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
     public static final String MEDIA_TYPE = "application/xml";
-    /** The characters that XML 1.0 cannot carry (§2.2). */
-    public static final Pattern INVALID_CHARACTER =
-            Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
 
     /** Some clients need exactly three decimals. */
     private static final DateTimeFormatter TIME =
@@ -78,6 +75,11 @@ public final class XmlElement {
         } catch (XMLStreamException | CharacterCodingException e) {
             throw S3Error.MALFORMED_XML.because("The body must be a well-formed " + rootName + " document in UTF-8.");
         }
+    }
+
+    /** Whether XML 1.0 cannot carry this UTF-16 code unit (§2.2). */
+    public static boolean isInvalid(int character) {
+        return character < ' ' ? "\t\n\r".indexOf(character) < 0 : character >= 0xFFFE;
     }
 
     public String name() {
@@ -159,22 +161,35 @@ public final class XmlElement {
         return this;
     }
 
-    /** Returns valid XML without a declaration. Each {@link #INVALID_CHARACTER} becomes U+FFFD. */
+    /** Returns valid XML without a declaration. Each {@linkplain #isInvalid invalid} character becomes U+FFFD. */
     public String toXml() {
-        return INVALID_CHARACTER.matcher(write(new StringBuilder())).replaceAll("\uFFFD");
+        return write(new StringBuilder(), invalid -> "\uFFFD").toString();
     }
 
-    /** Returns XML as Amazon writes it: an {@link #INVALID_CHARACTER} becomes a reference such as {@code &#1;}. */
+    /** Returns XML as Amazon writes it: an invalid character becomes a reference such as {@code &#1;}. */
     public String toXmlWithReferences() {
-        return INVALID_CHARACTER.matcher(write(new StringBuilder()))
-                .replaceAll(found -> "&#" + (int) found.group().charAt(0) + ";");
+        return write(new StringBuilder(), invalid -> "&#" + invalid + ";").toString();
     }
 
-    private StringBuilder write(StringBuilder xml) {
+    private StringBuilder write(StringBuilder xml, IntFunction<String> ofInvalid) {
         xml.append('<').append(name).append(attributes).append('>');
-        xml.append(text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
-                .replace("\r", "&#13;"));  // a parser would read it as a line feed
-        children.forEach(child -> child.write(xml));
+        int written = 0;
+        for (int at = 0; at < text.length(); at++) {
+            char character = text.charAt(at);
+            String escaped = switch (character) {
+                case '&' -> "&amp;";
+                case '<' -> "&lt;";
+                case '>' -> "&gt;";
+                case '\r' -> "&#13;";  // a parser would read it as a line feed
+                default -> isInvalid(character) ? ofInvalid.apply(character) : null;
+            };
+            if (escaped != null) {
+                xml.append(text, written, at).append(escaped);
+                written = at + 1;
+            }
+        }
+        xml.append(text.substring(written));
+        children.forEach(child -> child.write(xml, ofInvalid));
         return xml.append("</").append(name).append('>');
     }
 
