@@ -1,8 +1,8 @@
 -- The statement with which each read and each change of a file begins.
 
--- A running request, such as a slow upload, loses its rights when its credential is revoked, and some minutes after
--- it has expired. It loses them with its session only after a reset, so that a long download outlasts a session that
--- expires. A request that began as an administrator's loses its rights when the account is demoted.
+-- A running request, such as a slow upload, loses its rights when its credential is revoked or suspended, and some
+-- minutes after it has expired. It loses them with its session only after a reset, so that a long download outlasts a
+-- session that expires. A request that began as an administrator's loses its rights when the account is demoted.
 CREATE FUNCTION directory.account_subjects(of_account uuid, sent_credential uuid, sent_session uuid,
                                            administers boolean)
 RETURNS TABLE (subjects text[]) LANGUAGE sql STABLE AS $$
@@ -11,7 +11,7 @@ RETURNS TABLE (subjects text[]) LANGUAGE sql STABLE AS $$
       FROM directory.account
      WHERE account = of_account AND NOT is_disabled AND (is_administrator OR NOT administers)
        AND (sent_credential IS NULL
-            OR (SELECT account FROM directory.credential WHERE id = sent_credential) = of_account)
+            OR (SELECT account FROM directory.credential WHERE id = sent_credential AND NOT is_suspended) = of_account)
        AND (sent_session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'
             OR (SELECT true FROM directory.session WHERE id = sent_session))
 $$;
@@ -84,3 +84,37 @@ $$;
 COMMENT ON FUNCTION directory.find_paths(jsonb) IS
     'Returns one row for each path: the entries along it as far as they exist, the rights of its caller, whether a '
     'WebDAV lock may apply, the settings of its bucket, and the current version of its file';
+
+-- The next two are functions for the same reason as find_paths. One statement can call all three.
+CREATE FUNCTION directory.has_waiting_rows(of_space integer) RETURNS boolean LANGUAGE plpgsql STABLE
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM directory.changed_entry WHERE space = of_space)
+        OR EXISTS (SELECT FROM directory.change WHERE space = of_space AND position = 0);
+END
+$$;
+
+COMMENT ON FUNCTION directory.has_waiting_rows(integer) IS
+    'Whether a space has changes that its totals and the positions in its log do not include yet';
+
+CREATE FUNCTION directory.describe_entry(of_space integer, of_entry bigint)
+RETURNS TABLE (created_at timestamptz, stored_at timestamptz, properties text, total_bytes bigint, total_files bigint,
+               total_tag bigint, is_behind boolean)
+LANGUAGE plpgsql STABLE STRICT ROWS 1
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+#variable_conflict use_column
+BEGIN
+    RETURN QUERY
+    SELECT created_at, stored_at,
+           COALESCE((SELECT properties::text FROM directory.dead_properties
+                      WHERE space = of_space AND entry = of_entry), '{}'),
+           total.*, version IS NULL AND directory.has_waiting_rows(of_space)
+      FROM directory.entry
+      LEFT JOIN LATERAL (SELECT bytes, files, tag FROM directory.total
+                          WHERE version IS NULL AND space = of_space AND entry = of_entry LIMIT 1) AS total ON true
+     WHERE space = of_space AND entry = of_entry;
+END
+$$;
+
+COMMENT ON FUNCTION directory.describe_entry(integer, bigint) IS
+    'Returns the times and WebDAV properties of an entry; for a folder also its total, and whether that is behind';

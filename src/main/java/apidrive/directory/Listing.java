@@ -8,14 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
-import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.log.Fold;
-import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -28,10 +24,6 @@ public final class Listing {
              WHERE space = ? AND entry = ? AND version < ? AND %s
              ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
 
-    private static final String FOLDER = """
-            SELECT stored_at, total.* FROM directory.entry AS page %s
-             WHERE page.space = ? AND page.entry = ?""".formatted(FolderTotal.JOIN);
-
     /** {@code reset_at} is the start of a transaction, which may have committed minutes later. */
     private static final String ANY_RESET = """
             SELECT FROM directory.account WHERE reset_at > now() - ?::interval - interval '10 minutes' LIMIT 1""";
@@ -40,7 +32,7 @@ public final class Listing {
     public record Authored(FileVersion version, Optional<String> author) {
     }
 
-    /** A folder and the caller's rights to it. {@code isCurrent} is the result of {@link Fold#catchUp}. */
+    /** A folder and the caller's rights to it. {@code isCurrent} is as in {@link PathDetails}. */
     public record Folder(Entry entry, Rights rights, boolean isCurrent) {
     }
 
@@ -92,16 +84,11 @@ public final class Listing {
 
     /** Brings the totals of the space up to date, and returns a folder that the caller may see. */
     public Folder folder(FilePath path, Caller caller) {
-        boolean isCurrent = Fold.catchUp(database, path.space());
-        return database.inSnapshot(connection -> {
-            Found found = PathLookup.require(connection, path, caller);
-            boolean seesAll = found.inherited().has(Right.SEE);
-            Entry entry = Sql.first(connection, FOLDER, row -> new Entry(found.last(), path.name(),
-                    Instants.instant(row, 1), Optional.empty(),
-                    seesAll ? Optional.of(FolderTotal.of(row)) : Optional.empty()), found.space(), found.last())
-                    .orElseThrow();
-            return new Folder(entry.withNewTagUnless(isCurrent), found.rights(), isCurrent);
-        });
+        PathDetails details =
+                PathDetails.findCurrent(database, path, caller).orElseThrow(() -> PathLookup.notFound(path));
+        Found found = details.state().found();
+        return new Folder(new Entry(found.last(), path.name(), details.storedAt(), Optional.empty(),
+                details.shownTotal()), found.rights(), details.isCurrent());
     }
 
     /** Checks that a file or folder exists, and that the caller has these rights to it. */
@@ -111,12 +98,12 @@ public final class Listing {
 
     /** Returns the caller's rights to a file or folder that the caller may see. */
     public Rights rights(FilePath path, Caller caller) {
-        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).rights();
+        return database.autocommit(connection -> PathLookup.require(connection, path, caller)).rights();
     }
 
     /** Returns the {@linkplain Entry#id id} of a file or folder that the caller may see. */
     public long id(FilePath path, Caller caller) {
-        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).last();
+        return database.autocommit(connection -> PathLookup.require(connection, path, caller)).last();
     }
 
     /** Returns the path of the file or folder with this {@linkplain Entry#id id}, at or below {@code within}. */
@@ -172,8 +159,9 @@ public final class Listing {
             Query query) throws SQLException {
         FolderWalk walk = new FolderWalk(connection, query.prefix(), query.limit(), query.isRecursive(),
                 Optional.empty());
-        PathLookup.require(connection, folder, caller);
-        Found found = PathLookup.find(connection, walk.start(folder), caller);
+        Found listed = PathLookup.require(connection, folder, caller);
+        FilePath start = walk.start(folder);
+        Found found = start.equals(folder) ? listed : PathLookup.find(connection, start, caller);
         if (!found.exists() || !found.inherited().has(Right.SEE)) {
             return Page.empty();
         }

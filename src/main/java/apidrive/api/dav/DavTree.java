@@ -48,8 +48,8 @@ record DavTree(DavQueries queries, Caller caller) {
 
     /** Returns a visible folder with its current total. Returns a file or a virtual folder as it is. */
     Resource withTotal(Resource resource) {
-        return resource.path().isFolder() ? queries.resources().findWithTotal(resource.path(), caller).orElse(resource)
-                : resource;
+        return resource.isCurrent() ? resource
+                : queries.resources().findWithTotal(resource.path(), caller).orElse(resource);
     }
 
     /** Checks that the parent folder exists. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. */
@@ -65,7 +65,7 @@ record DavTree(DavQueries queries, Caller caller) {
     /** Visits what a folder contains. Throws FILE_NOT_FOUND if the folder has disappeared. */
     void forEachChild(Resource folder, Resources.Visitor visitor) throws IOException {
         if (!folder.equals(virtual(folder.path()))) {
-            queries.resources().forEachChild(folder.path(), caller, visitor);
+            queries.resources().forEachChild(folder, caller, visitor);
             return;
         }
         Set<Digest> seen = new HashSet<>();  // smaller than the paths, of which there may be thousands
@@ -114,6 +114,6 @@ record DavTree(DavQueries queries, Caller caller) {
     }
 
     private static Resource virtual(FilePath folder) {
-        return new Resource(folder, NO_DATE, Optional.empty(), Map.of(), List.of(), Optional.empty());
+        return new Resource(folder, NO_DATE, Optional.empty(), Map.of(), List.of(), Optional.empty(), true);
     }
 }

@@ -17,10 +17,11 @@ import apidrive.directory.log.FolderTotal;
  * @param version    the current version of a file; empty for a folder
  * @param properties its {@link DeadProperties}
  * @param locks      the locks that cover it
- * @param total      what a folder contains, if it was asked for and the caller may see all of it
+ * @param total      what a folder contains, if the caller may see all of it
+ * @param isCurrent  false if the total may lack changes that were committed before the request
  */
 public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> version,
-        Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total) {
+        Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total, boolean isCurrent) {
     public Instant modifiedAt() {
         return version.map(FileVersion::modifiedAt).orElse(createdAt);
     }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -21,32 +20,29 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
 import apidrive.directory.Lock;
 import apidrive.directory.LockRows;
+import apidrive.directory.PathDetails;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.log.Fold;
+import apidrive.directory.PathState;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /** Reads files and folders together with their WebDAV properties and locks. Thread-safe. */
 public final class Resources {
-    /**
-     * The first placeholder selects entries. LATERAL with LIMIT is explained in {@link apidrive.directory.FolderWalk}.
-     */
-    private static final String SELECT = """
+    /** LATERAL with LIMIT is explained in {@link apidrive.directory.FolderWalk}. */
+    private static final String CHILDREN = """
             SELECT page.key, page.created_at,
                    COALESCE((SELECT properties::text FROM directory.dead_properties
                               WHERE space = page.space AND entry = page.entry), '{}'), current.*, total.*
-              FROM (SELECT * FROM directory.entry WHERE space = ? AND %s) AS page
+              FROM (SELECT * FROM directory.entry
+                     WHERE space = ? AND parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?) AS page
               LEFT JOIN LATERAL (
                    SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
                     LIMIT 1) AS current ON true
               %s
-             ORDER BY page.key""";
-    private static final String ONE = SELECT.formatted("entry = ?", FileRows.COLUMNS, FolderTotal.JOIN);
-    private static final String CHILDREN = SELECT.formatted(
-            "parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?", FileRows.LISTED_COLUMNS, FolderTotal.JOIN);
+             ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS, FolderTotal.JOIN);
     /** Hashes of the keys in a folder that have locks. The locks themselves can have megabytes. */
     private static final String LOCKED = """
             SELECT DISTINCT sha256(convert_to(key, 'UTF8')) FROM directory.lock, substr(path, length(?) + 1) AS key
@@ -74,36 +70,22 @@ public final class Resources {
 
     /** Returns a file or folder; empty if it does not exist or the caller may not see it. */
     public Optional<Resource> find(FilePath path, Caller caller) {
-        return find(path, caller, total -> null);
+        return PathDetails.find(database, path, caller).map(this::resource);
     }
 
-    /** Returns a file or folder like {@link #find}, and a folder with its current {@link Resource#total}. */
+    /** Returns a file or folder like {@link #find}, but first brings the total of a folder up to date. */
     public Optional<Resource> findWithTotal(FilePath path, Caller caller) {
-        boolean isCurrent = !path.isFolder() || Fold.catchUp(database, path.space());
-        return find(path, caller, total -> total.withNewTagUnless(isCurrent));
-    }
-
-    /** {@code shown} returns null for a total that is left out. */
-    private Optional<Resource> find(FilePath path, Caller caller, UnaryOperator<FolderTotal> shown) {
-        return database.inSnapshot(connection -> {
-            Found found = PathLookup.find(connection, path, caller);
-            if (!found.isVisible()) {
-                return Optional.empty();
-            }
-            List<Lock> locks = LockRows.covering(connection, found.space(), path);
-            UnaryOperator<FolderTotal> allowed = found.inherited().has(Right.SEE) ? shown : total -> null;
-            return Sql.first(connection, ONE, row -> resource(row, path, locks, allowed), found.space(), found.last());
-        });
+        return PathDetails.findCurrent(database, path, caller).map(this::resource);
     }
 
     /**
-     * Visits what a folder contains, except entries with an empty name, whose URL clients take for that of the
-     * folder. No transaction is open while {@code visitor} runs. Throws FILE_NOT_FOUND.
+     * Visits what a folder from {@link #findWithTotal} contains, except entries with an empty name, whose URL clients
+     * take for that of the folder. No transaction is open while {@code visitor} runs. Throws FILE_NOT_FOUND.
      */
-    public void forEachChild(FilePath folder, Caller caller, Visitor visitor) throws IOException {
-        boolean isCurrent = Fold.catchUp(database, folder.space());
+    public void forEachChild(Resource folder, Caller caller, Visitor visitor) throws IOException {
         Iterable<Resource> children = Page.<Resource>stream(last ->
-                page(folder, caller, last.map(child -> child.path().key()).orElse(""), isCurrent))::iterator;
+                page(folder.path(), caller, last.map(child -> child.path().key()).orElse(""), folder.isCurrent()))
+                ::iterator;
         for (Resource child : children) {
             visitor.visit(child);
         }
@@ -127,28 +109,42 @@ public final class Resources {
 
     private Page<Resource> page(FilePath folder, Caller caller, String after, boolean isCurrent) {
         return database.inSnapshot(connection -> {
-            Found found = PathLookup.require(connection, folder, caller);
+            PathState state = PathState.find(connection, folder, caller);
+            Found found = state.found();
+            if (!found.isVisible()) {
+                throw PathLookup.notFound(folder);
+            }
             if (!found.inherited().has(Right.SEE)) {
                 return Page.empty();
             }
-            List<Lock> above = LockRows.covering(connection, found.space(), folder);
-            Set<Digest> locked = Set.copyOf(Sql.rows(connection, LOCKED, row -> Digest.ofBytes(row.getBytes(1)),
-                    folder.toString(), found.space(), folder.toString()));
+            List<Lock> above = state.hasLocks() ? LockRows.covering(connection, found.space(), folder) : List.of();
+            Set<Digest> locked = !state.hasLocks() ? Set.of() : Set.copyOf(Sql.rows(connection, LOCKED,
+                    row -> Digest.ofBytes(row.getBytes(1)), folder.toString(), found.space(), folder.toString()));
             PageBuilder<Resource> page = new PageBuilder<>(PageLimit.STREAMED, Resource::textBytes);
             return page.read(connection, CHILDREN, row -> {
                 FilePath path = folder.child(row.getString(1));
-                boolean isLocked = locked.contains(Digest.of(path.key().getBytes(StandardCharsets.UTF_8)));
-                return resource(row, path, isLocked ? LockRows.covering(connection, found.space(), path) : above,
-                        total -> total.withNewTagUnless(isCurrent));
+                boolean isLocked = !locked.isEmpty()
+                        && locked.contains(Digest.of(path.key().getBytes(StandardCharsets.UTF_8)));
+                return child(row, path, isLocked ? LockRows.covering(connection, found.space(), path) : above,
+                        isCurrent);
             }, found.space(), found.last(), after, page.wanted());
         });
     }
 
-    private static Resource resource(ResultSet row, FilePath path, List<Lock> locks, UnaryOperator<FolderTotal> shown)
+    private Resource resource(PathDetails details) {
+        Found found = details.state().found();
+        List<Lock> locks = !details.state().hasLocks() ? List.of()
+                : database.inSnapshot(connection -> LockRows.covering(connection, found.space(), found.path()));
+        return new Resource(found.path(), details.createdAt(), details.state().version(), details.properties(), locks,
+                details.shownTotal(), details.isCurrent());
+    }
+
+    private static Resource child(ResultSet row, FilePath path, List<Lock> locks, boolean isCurrent)
             throws SQLException {
         return new Resource(path, Instants.instant(row, 2),
                 path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name())),
                 FileRows.metadata(row.getString(3)), LockRows.covering(locks, path),
-                path.isFolder() ? Optional.of(FolderTotal.of(row)).map(shown) : Optional.empty());
+                path.isFolder() ? Optional.of(FolderTotal.of(row).withNewTagUnless(isCurrent)) : Optional.empty(),
+                isCurrent);
     }
 }

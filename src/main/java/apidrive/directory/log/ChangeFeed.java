@@ -26,8 +26,7 @@ public final class ChangeFeed {
     private static final int MAX_SCANNED = 10_000;  // rows for one answer, of which a recipient may see none
     private static final int HASH_DIGITS = 16;
     private static final String HEAD = "SELECT COALESCE(max(position), 0) FROM directory.change WHERE space = ?";
-    private static final String IS_CHANGED = "SELECT (%s) <> ? OR %s FROM (SELECT ?::integer) AS given (id)"
-            .formatted(HEAD, Fold.IS_WAITING.formatted("given.id"));
+    private static final String IS_CHANGED = "SELECT (%s) <> ? OR directory.has_waiting_rows(?)".formatted(HEAD);
     private static final String COUNT =
             "SELECT count(*) FROM directory.change WHERE space = ? AND position > ? AND position <= ?";
     private static final String EPOCH = "SELECT concat(id, ' ', epoch) FROM directory.identity";

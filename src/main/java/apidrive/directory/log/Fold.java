@@ -22,12 +22,8 @@ public final class Fold {
     private static final int BATCHES_OF_READER = 4;  // about a second; the job does the rest
     private static final int LOCK_CLASS = 0x666f6c64;  // "fold"; the locks of spaces have one key, and never collide
 
-    /** The condition that the space {@code %1$s} has rows that wait. */
-    static final String IS_WAITING = """
-            (EXISTS (SELECT FROM directory.changed_entry WHERE changed_entry.space = %1$s)
-             OR EXISTS (SELECT FROM directory.change WHERE change.space = %1$s AND position = 0))""";
-    private static final String IF_WAITING = "SELECT space FROM directory.space AS named WHERE name = ? AND "
-            + IS_WAITING.formatted("named.space");
+    private static final String IF_WAITING =
+            "SELECT space FROM directory.space WHERE name = ? AND directory.has_waiting_rows(space)";
     private static final String LIMIT_WAIT = "SET LOCAL lock_timeout = '2s'";
     private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
     private static final String WAITING = """
@@ -67,8 +63,7 @@ public final class Fold {
      * if the directory cannot write now: files must stay readable then. Checks no rights.
      */
     public static boolean catchUp(Database database, String space) {
-        Optional<Integer> waiting =
-                database.inSnapshot(connection -> Sql.first(connection, IF_WAITING, row -> row.getInt(1), space));
+        Optional<Integer> waiting = database.first(IF_WAITING, row -> row.getInt(1), space);
         try {
             return waiting.isEmpty() || IntStream.range(0, BATCHES_OF_READER).anyMatch(batch ->
                     database.inTransactionByIndex(connection -> {
