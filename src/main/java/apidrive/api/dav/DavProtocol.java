@@ -70,8 +70,14 @@ public final class DavProtocol implements Protocol {
 
     private Answer authenticateAndDispatch(HttpServletRequest http) throws IOException {
         Authenticator.admitLimited(http);
-        Optional<Identity> identity = AuthHeaders.isSafe(http) ? authenticator.find(http)
-                : Optional.of(authenticator.require(http));
+        if (!AuthHeaders.isSafe(http)) {
+            return dispatch(http, Optional.of(authenticator.require(http)));
+        }
+        boolean isRoot = DavUrls.requestPath(http).equals(DavTree.ROOT);
+        return authenticator.run(http, !isRoot, identity -> dispatch(http, identity));
+    }
+
+    private Answer dispatch(HttpServletRequest http, Optional<Identity> identity) throws IOException {
         Caller caller = authenticator.caller(http, identity, Optional.empty());
         DavRequest request = new DavRequest(http, caller, drives, queries);
         // Clients send their password only after a 401.

@@ -22,6 +22,7 @@ import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.account.Identity;
 import apidrive.directory.log.LoggedChange;
 import apidrive.directory.log.Slice;
 import apidrive.directory.secret.Secret;
@@ -49,12 +50,17 @@ public final class FilesHandler extends FileRoutes {
     @Override
     public Answer answer(HttpServletRequest http) throws IOException {
         FileRequest sent = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
-        boolean isPublic = sent.path().isPublic();
-        if (isPublic) {
+        if (sent.path().isPublic()) {
             parts.authenticator().requireSignInUnlessPublic(http);
         }
+        return parts.authenticator().run(http, http.getQueryString() == null, client -> answer(sent, client));
+    }
+
+    private Answer answer(FileRequest sent, Optional<Identity> client) throws IOException {
+        HttpServletRequest http = sent.http();
+        boolean isPublic = sent.path().isPublic();
         String secret = AuthHeaders.secret(http).orElseGet(Secret::random);
-        Drive drive = parts.drives().of(parts.authenticator().caller(http, Optional.of(secret)), http);
+        Drive drive = parts.drives().of(parts.authenticator().caller(http, client, Optional.of(secret)), http);
         String shownSecret = drive.caller().account().isEmpty() ? secret : null;
         try {
             FileRequest request = sent.has("at") ? sent : resolveId(sent, drive);
@@ -66,7 +72,8 @@ public final class FilesHandler extends FileRoutes {
             };
             return isPublic ? answer : asPrivate(answer);
         } catch (ProblemException e) {
-            if (!isPublic && (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN)) {
+            boolean mayLackSignIn = client.isEmpty() || !AuthHeaders.isSafe(http);  // an upload can outlast its token
+            if (!isPublic && mayLackSignIn && (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN)) {
                 parts.authenticator().require(http);  // many clients send their password only after a 401
             }
             throw drive.caller().limit().explain(e);

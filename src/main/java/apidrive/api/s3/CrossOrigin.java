@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.convert.CorsRule;
 import apidrive.common.name.BucketName;
+import apidrive.directory.access.BucketNames;
 import apidrive.directory.account.Identity;
-import apidrive.directory.s3.BucketSettings;
 import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,9 +39,13 @@ final class CrossOrigin {
     }
 
     /** Reads the rules of the request's bucket, if a page has sent it. {@code key} has signed it. */
-    void readRules(BucketSettings settings, Optional<Identity> key, String bucket) {
+    void readRules(S3Storage storage, Optional<Identity> key, String bucket) {
         if (origin.isPresent() && BucketName.isUsable(bucket)) {
-            rules = settings.corsRules(key.map(BucketResolver::spaceOf), bucket)
+            Optional<String> own = key.map(BucketResolver::spaceOf);
+            Optional<BucketNames.Claim> claim =
+                    own.isEmpty() ? storage.names().find(bucket) : storage.names().findForeign(bucket, own.get());
+            rules = claim.map(BucketNames.Claim::spaceName).or(() -> own)
+                    .flatMap(space -> storage.settings().corsRules(space, bucket))
                     .map(xml -> CorsRule.parse(xml.getBytes(UTF_8))).orElse(WITHOUT_RULES);
         }
     }

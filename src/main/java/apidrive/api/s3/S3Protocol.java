@@ -9,11 +9,13 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import apidrive.api.s3.convert.ErrorAnswers;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.Operation;
+import apidrive.api.s3.request.RecentKeys;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Address;
 import apidrive.api.s3.request.S3Request;
@@ -44,6 +46,7 @@ public final class S3Protocol implements Protocol {
     private final S3Storage storage;
     private final AccessKeys keys;
     private final Signatures signatures;
+    private final Signatures ofRecentKeys;
     private final Authenticator authenticator;
     private final Optional<String> domain;
     private final InstantSource clock;
@@ -56,7 +59,10 @@ public final class S3Protocol implements Protocol {
         this.drives = drives;
         this.storage = storage;
         this.keys = keys;
-        this.signatures = new Signatures(id -> configured.flatMap(key -> key.find(id)).or(() -> keys.find(id)), clock);
+        Function<String, Optional<AccessKeys.Key>> byId =
+                id -> configured.flatMap(key -> key.find(id)).or(() -> keys.find(id));
+        this.signatures = new Signatures(byId, clock);
+        this.ofRecentKeys = new Signatures(new RecentKeys(byId)::find, clock);
         this.authenticator = authenticator;
         this.domain = domain;
         this.clock = clock;
@@ -100,7 +106,7 @@ public final class S3Protocol implements Protocol {
     private Answer answer(HttpServletRequest http, CrossOrigin cors, SlowAnswer slow) throws IOException {
         RequestHead head = RequestHead.of(http, S3Address.of(http, domain));
         if (head.method().equals("OPTIONS")) {
-            cors.readRules(storage.settings(), signatures.namedInUrl(head), head.bucket());
+            cors.readRules(storage, signatures.namedInUrl(head), head.bucket());
             return cors.preflight();
         }
         Optional<PostForm> form = !PostForm.isForm(head) ? Optional.empty()
@@ -111,14 +117,20 @@ public final class S3Protocol implements Protocol {
             boolean isHealthy = request.key().endsWith("live") || isReady.getAsBoolean();
             return Answer.of(isHealthy ? SC_OK : SC_SERVICE_UNAVAILABLE);
         }
-        cors.readRules(storage.settings(), request.identity(), request.bucket());
+        cors.readRules(storage, request.identity(), request.bucket());
         cors.requireAllowed();
-        Answer answer = execute(http, request, slow);
-        return form.map(sent -> sent.answer(answer)).orElse(answer);
+        try {
+            Answer answer = execute(http, request, slow);
+            return form.map(sent -> sent.answer(answer)).orElse(answer);
+        } catch (ProblemException e) {
+            // A recent key that has been revoked sees no bucket. Its client must not take the bucket for deleted.
+            boolean isRevoked = e.problem().isRefusal() && request.identity().filter(keys::hasEnded).isPresent();
+            throw isRevoked ? Signatures.unknownKey() : e;
+        }
     }
 
     private S3Request authenticate(HttpServletRequest http, RequestHead head) throws IOException {
-        Optional<Signatures.Signer> signer = signatures.check(head);
+        Optional<Signatures.Signer> signer = (RecentKeys.appliesTo(head) ? ofRecentKeys : signatures).check(head);
         Map<String, String> ofBody = head.allHeaders();
         if (head.method().equals("POST") && !head.key().isEmpty()) {  // the checksum of a whole multipart upload
             ofBody.keySet().removeIf(name -> name.startsWith("x-amz-checksum-"));

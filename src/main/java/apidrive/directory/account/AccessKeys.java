@@ -64,6 +64,11 @@ public final class AccessKeys {
                 .flatMap(uuid -> database.first(FIND, this::key, uuid)).flatMap(found -> found);
     }
 
+    /** Whether the key of this client has been revoked or has expired, or its account is disabled. */
+    public boolean hasEnded(Identity identity) {
+        return new Credentials(database).find(identity.token().orElseThrow()).isEmpty();
+    }
+
     /** Records that the key of this client signed a request. */
     public void recordUse(Identity identity) {
         UUID id = identity.token().orElseThrow();

@@ -36,7 +36,8 @@ public final class Credentials {
     private static final String SELECT = """
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
-                   used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry
+                   used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
+                   used_at > now() - interval '1 minute' AS was_just_used
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND NOT is_suspended
                AND (ends_at IS NULL OR ends_at > now())
@@ -77,6 +78,9 @@ public final class Credentials {
 
     /** A credential that has expired or was revoked, but not {@linkplain #remove removed} by its owner. */
     public record Ended(UUID id, String kind, String name) {
+    }
+
+    private record Use(Credential credential, boolean isRecorded) {
     }
 
     private record Deleted(String name, boolean mayAdminister) {
@@ -127,8 +131,7 @@ public final class Credentials {
 
     /** Returns the credential with this text; empty if it is unknown or has ended, or its account is disabled. */
     public Optional<Credential> find(String text) {
-        return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString("hash"))
-                ? Optional.of(credential(row)) : Optional.<Credential>empty(), token.id())).flatMap(found -> found);
+        return find(text, Credentials::credential);
     }
 
     /** Returns a credential without checking a secret; empty if it is unknown, has ended, or is disabled. */
@@ -138,9 +141,15 @@ public final class Credentials {
 
     /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
     public Optional<Identity> authenticate(String text) {
-        Optional<Credential> found = find(text).filter(credential -> credential.kind().isToken());
-        found.ifPresent(credential -> database.update(USE, credential.id()));
-        return found.map(Credential::identity);
+        Optional<Use> use = find(text, row -> new Use(credential(row), row.getBoolean("was_just_used")))
+                .filter(found -> found.credential().kind().isToken());
+        use.filter(found -> !found.isRecorded()).ifPresent(found -> database.update(USE, found.credential().id()));
+        return use.map(found -> found.credential().identity());
+    }
+
+    private <T> Optional<T> find(String text, Sql.Reader<T> reader) {
+        return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString("hash"))
+                ? Optional.of(reader.read(row)) : Optional.<T>empty(), token.id())).flatMap(found -> found);
     }
 
     /** Returns the valid credentials of an account, oldest first; those of the node if {@code account} is empty. */

@@ -2,6 +2,7 @@ package apidrive.directory.account;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -17,6 +18,9 @@ import apidrive.directory.right.CredentialLimit;
  */
 public record Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
         Optional<UUID> token, CredentialLimit limit) {
+    /** How long a node may reuse an identity that {@link #isReusable}. */
+    public static final Duration REUSE = Duration.ofSeconds(1);
+
     /** An identity with all rights of its account. */
     public Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
             Optional<UUID> token) {
@@ -26,6 +30,17 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
     /** An identity that another node has authenticated. */
     public Identity(String name, Optional<UUID> account, boolean isAdministrator) {
         this(name, account, isAdministrator, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Whether a request that begins with the lookup of a path may reuse this identity without authenticating again.
+     * That lookup gives no rights to a revoked or suspended credential, or to a disabled account. It does not notice a
+     * sign-out or the end of a group's key, and it refuses a former administrator altogether. A credential that
+     * expires works for up to {@link #REUSE} longer.
+     */
+    public boolean isReusable() {
+        return token.isPresent() && account.isPresent() && !isAdministrator
+                && limit.path().stream().allMatch(folder -> folder.space().equals(name));
     }
 
     /** Returns the account. Throws FORBIDDEN if there is none. */

@@ -39,7 +39,8 @@ public final class Sessions {
              WHERE used IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = used)""";
     private static final String SELECT = """
             SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
-                   host(client) AS address, user_agent, session.created_at, used_at
+                   host(client) AS address, user_agent, session.created_at, used_at,
+                   used_at > now() - interval '1 minute' AS was_just_used
               FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
             """;
@@ -86,6 +87,9 @@ public final class Sessions {
 
     /** A session with its new secret: the cookie or the refresh token. */
     public record Opened(Identity identity, TokenText secret) {
+    }
+
+    private record Use(Session session, boolean isRecorded) {
     }
 
     private final Database database;
@@ -150,10 +154,11 @@ public final class Sessions {
     }
 
     private Optional<Identity> authenticate(String text, Set<Kind> kinds) {
-        Optional<Session> found = TokenText.parse(text).flatMap(secret -> find(secret.id())
-                .filter(session -> kinds.contains(session.device().kind()) && secret.matches(session.hash())));
-        found.ifPresent(session -> database.update(USE, session.id()));
-        return found.map(Session::identity);
+        Optional<Use> use = TokenText.parse(text).flatMap(secret -> database.first(BY_ID,
+                row -> new Use(session(row), row.getBoolean("was_just_used")), secret.id()).filter(found ->
+                kinds.contains(found.session().device().kind()) && secret.matches(found.session().hash())));
+        use.filter(found -> !found.isRecorded()).ifPresent(found -> database.update(USE, found.session().id()));
+        return use.map(found -> found.session().identity());
     }
 
     /** Returns a session; empty if it has ended, or its account is disabled. */

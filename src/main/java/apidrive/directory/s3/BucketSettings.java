@@ -27,15 +27,11 @@ public final class BucketSettings {
     private static final String DELETE =
             "DELETE FROM directory.bucket_setting WHERE space = ? AND entry = ? AND name = ?";
     private static final String CORS = """
-            SELECT value FROM (
-                SELECT folder.space, folder.entry, 1 AS rank FROM directory.space AS own
-                  JOIN directory.entry AS top ON top.space = own.space AND top.parent IS NULL AND top.key = '/'
-                  JOIN directory.entry AS folder ON folder.space = own.space AND folder.parent = top.entry
-                 WHERE own.name = ? AND folder.key = ? || '/'
-                 UNION ALL
-                SELECT space, bucket, 2 FROM directory.bucket_name WHERE name = ?
-                 ORDER BY rank LIMIT 1) AS bucket
-              JOIN directory.bucket_setting USING (space, entry) WHERE name = 'CORS'""";
+            SELECT value FROM directory.space
+              JOIN directory.entry AS top ON top.space = space.space AND top.parent IS NULL AND top.key = '/'
+              JOIN directory.entry AS folder ON folder.space = space.space AND folder.parent = top.entry
+              JOIN directory.bucket_setting AS cors ON cors.space = space.space AND cors.entry = folder.entry
+             WHERE space.name = ? AND folder.key = ? || '/' AND cors.name = 'CORS'""";
 
     public enum Name { LOCATION, TAGS, CORS }
 
@@ -53,12 +49,9 @@ public final class BucketSettings {
                 get(connection, Bucket.requireVisible(connection, space, bucket, caller), name));
     }
 
-    /**
-     * Returns the CORS rules of the bucket of this name in {@code ownSpace}, or else of the bucket that has claimed
-     * the name. Checks no rights, because a browser asks without a signature.
-     */
-    public Optional<String> corsRules(Optional<String> ownSpace, String bucket) {
-        return database.first(CORS, row -> row.getString(1), ownSpace.orElse(""), bucket, bucket);
+    /** Returns the CORS rules of a bucket. Checks no rights, because a browser asks without a signature. */
+    public Optional<String> corsRules(String space, String bucket) {
+        return database.first(CORS, row -> row.getString(1), space, bucket);
     }
 
     /** Sets a setting, or deletes it if {@code value} is empty. Not for limited keys. */

@@ -2,6 +2,7 @@ package apidrive.http.auth;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.right.Subjects;
+import apidrive.http.Answer;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,6 +34,12 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 public final class Authenticator {
     private static final String ADMITS_LIMITED = "apidrive.admits-limited";
+
+    /** Answers a request of a client, which is empty if it is not signed in. */
+    @FunctionalInterface
+    public interface Work {
+        Answer answer(Optional<Identity> client) throws IOException;
+    }
 
     private final IdentitySource source;
     private final Policies policies;
@@ -72,6 +80,27 @@ public final class Authenticator {
             throw AuthHeaders.unauthenticated(request, "the token is not valid");
         }
         return found;
+    }
+
+    /**
+     * Authenticates a request and runs it. If it reads, and {@code looksUpPath} before it reveals anything, it may
+     * {@linkplain Identity#isReusable reuse} the identity of an earlier request. If it is then refused, its token is
+     * checked after all: a revoked one causes UNAUTHENTICATED, so that the client does not take its files for deleted.
+     */
+    public Answer run(HttpServletRequest request, boolean looksUpPath, Work work) throws IOException {
+        Optional<Identity> reused = AuthHeaders.credential(request)
+                .filter(any -> looksUpPath && AuthHeaders.isSafe(request)).flatMap(recent::reusable);
+        if (reused.isEmpty()) {
+            return work.answer(find(request).map(identity -> admit(identity, request)));
+        }
+        try {
+            return work.answer(Optional.of(admit(reused.get(), request)));
+        } catch (ProblemException e) {
+            if (e.problem().isRefusal()) {
+                find(request);
+            }
+            throw e;
+        }
     }
 
     /** Returns the client. Throws UNAUTHENTICATED if it is not signed in, and FORBIDDEN for a wrong CSRF token. */

@@ -39,6 +39,11 @@ final class RecentClients {
         return within(FRESH, credential);
     }
 
+    /** Returns the client, if it {@link Identity#isReusable} and was accepted within {@link Identity#REUSE}. */
+    Optional<Identity> reusable(String credential) {
+        return within(Identity.REUSE, credential).filter(Identity::isReusable);
+    }
+
     /** Returns a client that was accepted shortly before an outage of this length, and at most an hour ago. */
     Optional<Identity> before(Duration outage, String credential) {
         return within(outage.plus(BEFORE_OUTAGE), credential);

@@ -213,6 +213,20 @@ class PublicBucketsTest {
     }
 
     @Test
+    void a_claimed_name_does_not_bring_its_cors_rules_to_the_owner_of_a_deleted_bucket() {
+        other.client().createBucket(create -> create.bucket("had-no-rules"));
+        other.client().deleteBucket(delete -> delete.bucket("had-no-rules"));
+        owner.createBucket(create -> create.bucket("had-no-rules").acl("public-read"));
+        owner.putBucketCors(put -> put.bucket("had-no-rules").corsConfiguration(cors ->
+                cors.corsRules(rule -> rule.allowedOrigins("https://owner.example").allowedMethods("GET"))));
+        TestClient page = anonymous.with("Origin", "https://other.example", "Access-Control-Request-Method", "GET");
+
+        assertThat(page.status("OPTIONS", "/s3/had-no-rules/a")).isEqualTo(403);
+        assertThat(page.status("OPTIONS", "/s3/had-no-rules/a?AWSAccessKeyId=" + other.key().accessKeyId()))
+                .isEqualTo(200);
+    }
+
+    @Test
     void a_form_ignores_a_redirect_that_is_too_long_for_a_header() {
         allow("*", "s3:PutObject", "/*");
         TestClient browser = anonymous.with("Content-Type", "multipart/form-data; boundary=b");

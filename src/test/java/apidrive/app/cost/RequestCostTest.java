@@ -25,33 +25,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestCostTest {
     private static final String LIMITS = """
             # request           |  KiB | statements | round trips | commits | hash passes
-            S3 PUT              |    4 |         19 |          20 |       1 |           4
-            S3 PUT              |   16 |         24 |          24 |       2 |           4
-            S3 PUT              |   64 |         20 |          21 |       1 |           4
-            S3 PUT              | 3072 |         20 |          21 |       1 |           4
-            S3 overwrite        |    4 |         28 |          29 |       1 |           4
-            S3 upload part      | 1024 |         19 |          20 |       1 |           4
+            S3 PUT              |    4 |         17 |          18 |       1 |           4
+            S3 PUT              |   16 |         22 |          22 |       2 |           4
+            S3 PUT              |   64 |         18 |          19 |       1 |           4
+            S3 PUT              | 3072 |         18 |          19 |       1 |           4
+            S3 overwrite        |    4 |         26 |          27 |       1 |           4
+            S3 upload part      | 1024 |         18 |          19 |       1 |           4
             S3 complete upload  | 1024 |         32 |          33 |       1 |           0
-            S3 DELETE           |    4 |         18 |          19 |       1 |           0
-            WebDAV PUT          |    4 |         28 |          29 |       2 |           3
-            WebDAV DELETE       |    4 |         19 |          20 |       2 |           0
-            native PUT          |    4 |         17 |          18 |       2 |           3
-            native PUT, quota   |    4 |         17 |          18 |       2 |           3
-            native DELETE       |    4 |         16 |          17 |       2 |           0
+            S3 DELETE           |    4 |         16 |          17 |       1 |           0
+            WebDAV PUT          |    4 |         19 |          20 |       1 |           3
+            WebDAV DELETE       |    4 |         14 |          15 |       1 |           0
+            native PUT          |    4 |         16 |          17 |       1 |           3
+            native PUT, quota   |    4 |         16 |          17 |       1 |           3
+            native DELETE       |    4 |         15 |          16 |       1 |           0
 
-            S3 GET              |    4 |          3 |           3 |       0 |           1
-            S3 GET              |   16 |          6 |           6 |       0 |           1
-            S3 GET              | 3072 |          4 |           4 |       0 |           1
-            S3 HEAD             |    4 |          3 |           3 |       0 |           0
-            S3 list folder      |   16 |          8 |           8 |       0 |           0
-            S3 list bucket      |   16 |          7 |           7 |       0 |           0
-            WebDAV GET          |    4 |          3 |           3 |       1 |           1
-            WebDAV PROPFIND 0   |    4 |          7 |           7 |       1 |           0
-            WebDAV PROPFIND 1   |   16 |         24 |          25 |       1 |           0
-            native GET          |    4 |          3 |           3 |       1 |           1
-            native GET, session |    4 |          3 |           3 |       1 |           1
-            native HEAD         |    4 |          3 |           3 |       1 |           1
-            native list         |   16 |         14 |          14 |       1 |           0
+            S3 GET              |    4 |          1 |           1 |       0 |           1
+            S3 GET              |   16 |          4 |           4 |       0 |           1
+            S3 GET              | 3072 |          2 |           2 |       0 |           1
+            S3 HEAD             |    4 |          1 |           1 |       0 |           0
+            S3 list folder      |   16 |          6 |           6 |       0 |           0
+            S3 list bucket      |   16 |          5 |           5 |       0 |           0
+            WebDAV GET          |    4 |          1 |           1 |       0 |           1
+            WebDAV PROPFIND 0   |    4 |          1 |           1 |       0 |           0
+            WebDAV PROPFIND 1   |   16 |          5 |           6 |       0 |           0
+            native GET          |    4 |          1 |           1 |       0 |           1
+            native GET, session |    4 |          2 |           2 |       0 |           1
+            native HEAD         |    4 |          1 |           1 |       0 |           1
+            native list         |   16 |          5 |           5 |       0 |           0
             link GET            |    4 |          4 |           5 |       1 |           1
             """;
     private static final int CHUNK_KIB = 64;

@@ -62,6 +62,12 @@ public final class Signatures {
                 .map(AccessKeys.Key::identity);
     }
 
+    /** The error for an access key that does not work. */
+    public static S3Failure unknownKey() {
+        return S3Error.INVALID_ACCESS_KEY_ID.because(
+                "The access key is unknown, has ended, or was encrypted with another master key.");
+    }
+
     private Signer checkSigned(RequestHead head) {
         try {
             return checkExactly(head);
@@ -143,8 +149,7 @@ public final class Signatures {
     }
 
     private AccessKeys.Key key(String id) {
-        return keys.apply(id).orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because(
-                "The access key is unknown, has ended, or was encrypted with another master key."));
+        return keys.apply(id).orElseThrow(Signatures::unknownKey);
     }
 
     /** Returns the time of a request that is signed in its headers; throws if it is far from now. */
