@@ -8,7 +8,7 @@ import java.util.Locale;
  */
 public enum Action {
     WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE,
-    /** Deletes an item of the trash, or S3 keys with the folders that existed only for them. The log has the first. */
+    /** Deletes an item of the trash, or all that strangers have stored. The log has the first. */
     PURGE,
     /** In the log, a DELETE of one earlier version. */
     PRUNE,

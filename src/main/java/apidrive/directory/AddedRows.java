@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.common.tree.Label;
+import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 
@@ -81,11 +82,13 @@ public final class AddedRows {
         addRewritten(rows * RowUsage.ROW_BYTES);
     }
 
-    void addLog(Event event) {
+    /** Counts a row of the log, and returns it. */
+    ChangeTable.Row addLog(Caller caller, Event event) {
         addLogText(RowUsage.ROW_BYTES + event.textBytes());
+        return new ChangeTable.Row(caller, event, this::addLogText);
     }
 
-    void addLogText(long textBytes) {
+    private void addLogText(long textBytes) {
         bytes += textBytes;
         logBytes += textBytes;
     }

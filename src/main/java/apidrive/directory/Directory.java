@@ -8,8 +8,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
@@ -20,7 +22,9 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathLookup.Request;
 import apidrive.directory.history.History;
+import apidrive.directory.history.Quota;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.move.Renames;
@@ -49,12 +53,7 @@ public final class Directory {
     private final OwnerCheck ownerCheck;
     private final RowLimit rowLimit = new RowLimit();
     private final WriteBudget writeBudget = new WriteBudget();
-
-    /** What a transaction does. */
-    @FunctionalInterface
-    public interface Work<T> {
-        T on(Change change) throws SQLException;
-    }
+    private final SharedTransactions shared;
 
     /** What a transaction without a result does. */
     @FunctionalInterface
@@ -93,6 +92,7 @@ public final class Directory {
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
+        this.shared = new SharedTransactions(database, clock, restoreWindow, rowLimit);
     }
 
     /** Returns a pin for the chunks of a new file. */
@@ -166,7 +166,7 @@ public final class Directory {
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
         }
-        return change(Action.WRITE, path, caller, change -> {
+        return changeFiles(Action.WRITE, List.of(path), caller, change -> {
             WrittenVersion written = put(change, path, condition, draft);
             last.on(change);
             return written;
@@ -176,9 +176,9 @@ public final class Directory {
     /** Writes a file as a part of a change. */
     public static WrittenVersion put(Change change, FilePath path, Precondition condition, VersionDraft draft)
             throws SQLException {
-        Found folder = change.folderOf(path);
-        change.addContent(folder.space(), draft);
-        WrittenVersion written = change.write(folder, path.key(), draft, condition);
+        LockedPath target = change.lock(path);
+        change.addContent(target, draft);
+        WrittenVersion written = new FileWrite(change, draft).to(target, condition);
         change.log(Action.WRITE, written.file());
         return written;
     }
@@ -216,7 +216,7 @@ public final class Directory {
      * something and {@code isRecursive} is false.
      */
     public boolean delete(FilePath path, Caller caller, Precondition condition, boolean isRecursive) {
-        return change(Action.DELETE, path, caller, change -> {
+        return changeFiles(Action.DELETE, List.of(path), caller, change -> {
             Change.Target target = change.target(path);
             condition.require(target.current());
             target.require(Right.DELETE);
@@ -228,17 +228,17 @@ public final class Directory {
                 }
                 FolderRows.requireRights(change.connection(), target, caller);
             }
-            boolean isFinal = isEmpty || History.mayRemove(change.connection(), path.space(), caller);
+            boolean isFinal = isEmpty || History.mayRemove(path.space(), caller, target.locked().isOwner());
             if (!isFinal) {
                 change.moveToTrash(target);
             } else if (isEmpty) {
                 // The trigger would speak of a file, which the caller does not see behind its delete marker.
                 LockedVersions.requireMovable(change.connection(), target.space(), target.entry());
-                change.deleteEmptyFolder(target.space(), target.entry());
+                change.deleteEmptyFolder(target);
             } else if (path.isFolder()) {
                 change.moveToTrash(target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches
             } else {
-                change.delete(target.space(), target.entry());
+                change.delete(target.locked());
             }
             change.log(isFinal ? Action.DELETE : Action.TRASH, target.entryPath());
             return isFinal;
@@ -288,7 +288,7 @@ public final class Directory {
         if (source.folder() != folder.last()) {
             source.require(Right.READ, Right.DELETE);
         }
-        if (from.isFolder() && !source.inherited().has(Right.CHANGE)) {
+        if (from.isFolder() && !source.locked().found().inherited().has(Right.CHANGE)) {
             FolderRows.requireRights(change.connection(), source, change.caller());
         }
         if (folder.entries().contains(source.entry())) {
@@ -330,12 +330,13 @@ public final class Directory {
         source.require(Right.READ, Right.DELETE);
         FileVersion moved = source.current().orElseThrow();
         FileVersion old = change.current(folder.space(), holder.row(), key).orElseThrow();
-        change.write(folder, key, VersionDraft.of(moved).orMediaTypeOf(old), Precondition.NONE);
+        new FileWrite(change, VersionDraft.of(moved).orMediaTypeOf(old))
+                .to(change.lock(folder.path().child(key)), Precondition.NONE);
         if (holder.isRenamed()) {
             EntryRows.moveProperties(change.connection(), source.space(), source.entry(), holder.row().entry());
         }
         if (source.path().isPublic() && moved.number() == 1) {
-            change.delete(source.space(), source.entry());
+            change.delete(source.locked());
         } else {
             change.leaveInTrash(source);
         }
@@ -372,7 +373,7 @@ public final class Directory {
             condition.require(Optional.of(current));
             FileVersion copied = version.isEmpty() ? current
                     : FileLookup.version(change.connection(), source, version, change.caller());
-            copy = change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
+            copy = new FileWrite(change, VersionDraft.of(copied)).to(change.lock(newPath), existing -> {
                 if (existing.isPresent()) {
                     requireOverwrite(newPath, isOverwrite);
                 }
@@ -390,21 +391,52 @@ public final class Directory {
      * Runs {@code work} in a transaction that locks the space. Checks the action last, so that only a caller with the
      * necessary rights learns that the space is encrypted. Fails if the work exceeds {@link TimeLimit#OF_REQUEST}.
      */
-    public <T> T change(Action action, FilePath path, Caller caller, Work<T> work) {
+    public <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
+        admit(caller);
+        return changeAlone(action, path, caller, List.of(), work);
+    }
+
+    /**
+     * Runs a {@link #change} of at most 64 paths in one space, whose work calls {@link Change#lock} for each. Where it
+     * can, it {@linkplain SharedTransactions shares its transaction}, so {@code work} may run on another thread.
+     * Changes of public spaces never do: strangers there could delay each other.
+     */
+    public <T> T changeFiles(Action action, List<FilePath> paths, Caller caller, Change.Work<T> work) {
+        admit(caller);
+        FilePath first = paths.get(0);
+        List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
+        if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
+            SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
+            shared.run(first.space(), queued);
+            if (queued.outcome().isPresent()) {
+                writeBudget.add(caller.owner().id(), queued.writtenBytes());
+                return queued.outcome().get().get();
+            }
+        }
+        return changeAlone(action, first, caller, requests, work);
+    }
+
+    private void admit(Caller caller) {
         beforeChange.run();
+        writeBudget.await(caller.owner().id());
+    }
+
+    /** A change that loses the race for a name again and again makes its last attempt with the exclusive lock. */
+    private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         String owner = caller.owner().id();
-        writeBudget.await(owner);
+        AtomicInteger attempts = new AtomicInteger();
         return inTransaction(connection -> {
             writeBudget.requireShortWait(owner);
-            SpaceLock.acquire(connection, action, path, caller.client());
+            boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
+            SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
             Instant now = clock.instant();
-            Change change = begin(connection, path, caller, now);
+            Change change = early.isEmpty() ? begin(connection, path, caller, now) : begin(connection, early, now);
             T result;
             try {
                 result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
             } finally {
                 writeBudget.add(owner, change.rows().writtenBytes());
-                if (path.isPublic() && action.isExclusive(path) && !caller.isAdministrator()) {
+                if (path.isPublic() && isExclusive && !caller.isAdministrator()) {
                     writeBudget.addLockTime(owner, Duration.between(now, clock.instant()));
                 }
             }
@@ -422,9 +454,8 @@ public final class Directory {
      * work may exceed the time limit of a request, because it writes rows for each file of a folder.
      */
     public void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
-        beforeChange.run();
+        admit(caller);
         String owner = caller.owner().id();
-        writeBudget.await(owner);
         inTransaction(connection -> {
             writeBudget.requireShortWait(owner);
             requireAccess(connection, from, to, caller);
@@ -461,13 +492,23 @@ public final class Directory {
     }
 
     private Change begin(Connection connection, FilePath path, Caller caller, Instant now) throws SQLException {
-        return new Change(connection, caller, now, now.plus(restoreWindow),
-                EncryptionRule.check(connection, path, caller));
+        return new Change(Optional.of(connection), caller, now, now.plus(restoreWindow),
+                EncryptionRule.check(connection, path, caller), List.of());
+    }
+
+    private Change begin(Connection connection, List<Request> early, Instant now) throws SQLException {
+        List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, now).values());
+        return new Change(Optional.of(connection), early.get(0).caller(), now, now.plus(restoreWindow),
+                locked.get(0).encryption(), locked);
     }
 
     private void charge(Change change, FilePath path, Action action) throws SQLException {
-        change.chargeQuota(path.space(), action);
-        rowLimit.charge(change, path.space(), action);
+        if (action == Action.REWIND) {
+            Quota.addUnchecked(change.connection(), path.space(), change.growth());
+        } else {
+            Quota.add(change.connection(), path.space(), change.growth());
+        }
+        rowLimit.charge(change.connection(), change, path.space(), action);
     }
 
     /** Runs a {@link #change} that has no result. */

@@ -26,15 +26,26 @@ import apidrive.directory.right.Right;
 record EncryptionRule(Optional<String> suffix) {
     private static final String KEY_ID = "SELECT key_id FROM directory.space WHERE name = ? AND key_id IS NOT NULL";
 
-    /** Returns the rule of the path's space, after applying it to the path. Throws FORBIDDEN for a stranger. */
+    /** {@code keyId} is null for an ordinary space. */
+    static EncryptionRule of(byte[] keyId) {
+        return new EncryptionRule(Optional.ofNullable(keyId).map(EncryptedForm::nameSuffix));
+    }
+
+    /** Returns the rule of the path's space, after {@linkplain #requirePath applying it to the path}. */
     static EncryptionRule check(Connection connection, FilePath path, Caller caller) throws SQLException {
-        EncryptionRule rule = new EncryptionRule(
-                Sql.first(connection, KEY_ID, row -> EncryptedForm.nameSuffix(row.getBytes(1)), path.space()));
-        if (rule.isEncrypted() && !hasEncryptedNames(path)) {
-            PathLookup.find(connection, path, caller).require(Right.ADD);
-            throw plainText();
+        EncryptionRule rule = of(Sql.first(connection, KEY_ID, row -> row.getBytes(1), path.space()).orElse(null));
+        if (rule.refuses(path)) {
+            rule.requirePath(PathLookup.find(connection, path, caller));
         }
         return rule;
+    }
+
+    /** Throws FORBIDDEN instead for a stranger, who must not learn that the space is encrypted. */
+    void requirePath(PathLookup.Found found) {
+        if (refuses(found.path())) {
+            found.require(Right.ADD);
+            throw plainText();
+        }
     }
 
     /**
@@ -42,7 +53,7 @@ record EncryptionRule(Optional<String> suffix) {
      * stopped or started anew during an upload, and then the envelopes of the upload's key are gone.
      */
     void requireNames(FilePath path) {
-        if (isEncrypted() && !hasEncryptedNames(path)) {
+        if (refuses(path)) {
             throw plainText();
         }
         if (names(path).filter(EncryptedForm.NAME.asMatchPredicate())
@@ -82,8 +93,8 @@ record EncryptionRule(Optional<String> suffix) {
         return suffix.isPresent();
     }
 
-    private static boolean hasEncryptedNames(FilePath path) {
-        return names(path).allMatch(EncryptedForm.NAME.asMatchPredicate());
+    private boolean refuses(FilePath path) {
+        return isEncrypted() && !names(path).allMatch(EncryptedForm.NAME.asMatchPredicate());
     }
 
     private static Stream<String> names(FilePath path) {

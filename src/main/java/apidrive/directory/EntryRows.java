@@ -1,5 +1,6 @@
 package apidrive.directory;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -7,46 +8,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.directory.history.Places;
+import apidrive.directory.right.Caller;
 
 /** Reads and changes rows of {@code entry}. The calling method owns the transaction. */
 public final class EntryRows {
-    /**
-     * Adds an entry. The uploader, if there is one, gets all rights to it; for a folder, these do not apply to what
-     * other callers add to the folder.
-     */
     private static final String INSERT = """
-            WITH created AS (
-                INSERT INTO directory.entry (space, parent, key, version, stored_at, created_at, owner)
-                VALUES (?, ?, ?, ?, ?, ?, ?)
-                    ON CONFLICT (space, parent, key) WHERE parent IS NOT NULL DO NOTHING
-                RETURNING space, entry, owner),
-            owned AS (
-                INSERT INTO directory.right (space, entry, subject, is_recursive,
-                                            may_see, may_read, may_add, may_change, may_delete)
-                SELECT space, entry, uploader, false, true, true, true, true, true
-                  FROM created, (SELECT ?::text) AS given (uploader) WHERE uploader IS NOT NULL)""";
-    private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
-    private static final String INSERT_FILE = INSERT + """
-            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
-                                          mtime, executable, modified_by, owner)
-            SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::numeric, ?, ?::uuid, owner FROM created
-            RETURNING entry""";
-    private static final String LOCK = """
-            SELECT entry, version FROM directory.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
+            INSERT INTO directory.entry (entry, parent, key, version, owner, space, stored_at, created_at)
+            SELECT added.*, space, now, now
+              FROM unnest(?::bigint[], ?::bigint[], ?::text[], ?::integer[], ?::text[]) AS added,
+                   (SELECT ?::integer, ?::timestamptz) AS given (space, now)""";
+    /** For a folder, these rights do not apply to what other callers add to it. */
+    private static final String GRANT_TO_UPLOADERS = """
+            INSERT INTO directory.right (entry, subject, space, is_recursive,
+                                        may_see, may_read, may_add, may_change, may_delete)
+            SELECT *, ?, false, true, true, true, true, true FROM unnest(?::bigint[], ?::text[])""";
     private static final String LOCK_FOR_ANNOTATION =
             "SELECT FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE";
     private static final String FIND = "SELECT entry FROM directory.entry WHERE space = ? AND parent = ? AND key = ?";
-    private static final String SET_VERSION = """
-            WITH file AS (
-                UPDATE directory.entry SET version = ?, stored_at = ? WHERE space = ? AND entry = ?
-                RETURNING space, entry, version)
-            UPDATE directory.version AS old SET replaced_at = now(), retired_at = ?::timestamptz
-              FROM file WHERE (old.space, old.entry, old.version) = (file.space, file.entry, file.version - 1)""";
+    /** The conditions with ANY keep a plan that was made for small tables from reading them whole. */
+    private static final String SET_VERSIONS = """
+            WITH next AS (SELECT * FROM unnest(?::bigint[], ?::integer[], ?::boolean[]) AS next (id, number, retires)),
+            replaced AS (
+                UPDATE directory.version
+                   SET replaced_at = now(), retired_at = CASE WHEN retires THEN ?::timestamptz END
+                  FROM next WHERE entry = ANY (?) AND (entry, space, version) = (id, ?, number - 1))
+            UPDATE directory.entry SET version = number, stored_at = ?
+              FROM next WHERE entry = ANY (?) AND (entry, space) = (id, ?)""";
     private static final String SET_NEWEST_VERSION = """
             WITH newest AS (
                 SELECT * FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1),
@@ -93,34 +84,37 @@ public final class EntryRows {
     public record Locked(long entry, Optional<Integer> version) {
     }
 
+    /** A new file, whose first version is inserted next, or a new folder. The caller gets its rights as uploader. */
+    record NewEntry(long entry, long parent, FilePath path, Caller caller) {
+    }
+
+    /** A new current version of a locked file. The one before it becomes history if {@code isRetiring}. */
+    record Replacement(long entry, int version, boolean isRetiring) {
+    }
+
     private EntryRows() {
     }
 
-    /** Returns the number of the new folder; empty if the key exists already. */
-    static Optional<Long> insertFolder(Connection connection, int space, long parent, String key, String uploader,
-            String owner, Instant now) throws SQLException {
-        return Sql.first(connection, INSERT_FOLDER, row -> row.getLong(1), space, parent, key, null, now, now, owner,
-                uploader);
-    }
-
-    /** Returns the number of the new file; empty if the key exists already. */
-    public static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String uploader,
-            String owner, FileVersion version, Optional<UUID> author) throws SQLException {
-        return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
-                version.storedAt(), version.storedAt(), owner, uploader, version.number(), version.content(),
-                version.object().label().mediaType(), FileRows.json(version.object().label().headers()),
-                FileRows.json(version.metadata()), version.storedAt(), version.stat().seconds().orElse(null),
-                version.isExecutable(), author.orElse(null));
+    /** Fails if a key exists already. */
+    static void insert(Connection connection, int space, List<NewEntry> entries, Instant now) throws SQLException {
+        if (entries.isEmpty()) {
+            return;
+        }
+        Sql.run(connection, INSERT, Sql.array(connection, "bigint", entries, NewEntry::entry),
+                Sql.array(connection, "bigint", entries, NewEntry::parent),
+                Sql.array(connection, "text", entries, added -> added.path().key()),
+                Sql.array(connection, "integer", entries, added -> added.path().isFolder() ? null : 1),
+                Sql.array(connection, "text", entries, added -> added.caller().ownerId(added.path())), space, now);
+        List<NewEntry> owned =
+                entries.stream().filter(added -> added.caller().uploader(added.path()) != null).toList();
+        if (!owned.isEmpty()) {
+            Sql.run(connection, GRANT_TO_UPLOADERS, space, Sql.array(connection, "bigint", owned, NewEntry::entry),
+                    Sql.array(connection, "text", owned, added -> added.caller().uploader(added.path())));
+        }
     }
 
     public static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {
         return Sql.first(connection, FIND, row -> row.getLong(1), space, parent, key);
-    }
-
-    public static Optional<Locked> lock(Connection connection, int space, long parent, String key)
-            throws SQLException {
-        return Sql.first(connection, LOCK, row -> new Locked(row.getLong(1),
-                Optional.ofNullable(row.getObject(2, Integer.class))), space, parent, key);
     }
 
     /** Waits for other changes of an entry, but lets them add to a folder. Throws FILE_NOT_FOUND if it is gone. */
@@ -129,11 +123,14 @@ public final class EntryRows {
                 .orElseThrow(() -> PathLookup.notFound(entry.path()));
     }
 
-    /** Makes a new version the current one. The one before it becomes history if {@code isRetiring}. */
-    static void setVersion(Connection connection, int space, long entry, FileVersion version, boolean isRetiring)
+    static void setVersions(Connection connection, int space, List<Replacement> files, Instant now)
             throws SQLException {
-        Sql.run(connection, SET_VERSION, version.number(), version.storedAt(), space, entry,
-                isRetiring ? version.storedAt() : null);
+        if (!files.isEmpty()) {
+            Array entries = Sql.array(connection, "bigint", files, Replacement::entry);
+            Sql.run(connection, SET_VERSIONS, entries, Sql.array(connection, "integer", files, Replacement::version),
+                    Sql.array(connection, "boolean", files, Replacement::isRetiring), now, entries, space, now,
+                    entries, space);
+        }
     }
 
     /** Makes the newest version of a file the current one; returns false if the file has none. */
@@ -174,7 +171,9 @@ public final class EntryRows {
 
     /** Deletes files and empty folders. */
     public static void delete(Connection connection, int space, List<Long> entries, Instant now) throws SQLException {
-        Sql.rows(connection, DELETE, row -> row, space, connection.createArrayOf("bigint", entries.toArray()), now);
+        if (!entries.isEmpty()) {
+            Sql.rows(connection, DELETE, row -> row, space, Sql.array(connection, "bigint", entries, id -> id), now);
+        }
     }
 
     /** Deletes the properties that WebDAV clients have set on an entry. */

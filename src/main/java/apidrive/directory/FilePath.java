@@ -115,7 +115,12 @@ public record FilePath(String space, List<String> keys) {
 
     /** The folder that contains this file or folder. The top folder has none. */
     public FilePath parent() {
-        return new FilePath(space, keys.subList(0, keys.size() - 1));
+        return first(keys.size() - 1);
+    }
+
+    /** The first {@code count} keys of this path: a folder above it, or the path itself. */
+    public FilePath first(int count) {
+        return new FilePath(space, keys.subList(0, count));
     }
 
     /** The path of a file or folder in this folder. */

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
-import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -54,26 +53,9 @@ public final class FileRows {
     private static final String VERSION = """
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
-    private static final String INSERT_CONTENT = """
-            INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
-                                          deflated, multipart_tag, payer, inline)
-            SELECT ?, directory.claim_pin(?), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
-            WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = ?)
-               AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
-    private static final String INSERT_VERSION = """
-            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
-                                          mtime, executable, modified_by, owner)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::numeric, ?, ?::uuid, ?)""";
     private static final String SET_STAT = """
             UPDATE directory.version SET mtime = ?::numeric, executable = ?
              WHERE space = ? AND entry = ? AND version = ?""";
-    private static final String REWRITE = """
-            WITH rewritten AS (
-                UPDATE directory.version
-                   SET content = ?, media_type = ?, headers = ?::jsonb, metadata = ?::jsonb, mtime = ?::numeric,
-                       executable = ?, stored_at = ?, first_at = COALESCE(first_at, stored_at), s3_checksum = '{}'
-                 WHERE space = ? AND entry = ? AND version = ? RETURNING stored_at)
-            UPDATE directory.entry SET stored_at = (SELECT * FROM rewritten) WHERE space = ? AND entry = ?""";
     /** The last version of each owner stays, so that the file outlives the removal of another's data. */
     private static final String DELETE_OLD = """
             DELETE FROM directory.version
@@ -85,10 +67,6 @@ public final class FileRows {
                                               WHERE (newer.space, newer.entry) = (version.space, version.entry)
                                                 AND newer.version > version.version AND newer.owner = version.owner))
             RETURNING content""";
-    private static final String DELETE_ONE =
-            "DELETE FROM directory.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
-    private static final String DELETE_ALL =
-            "DELETE FROM directory.version WHERE space = ? AND entry = ANY (?) RETURNING content";
     private static final String DELETE_OLDER = """
             DELETE FROM directory.version WHERE (space, entry, version) IN (
                 SELECT space, entry, older.version
@@ -170,46 +148,8 @@ public final class FileRows {
         return Sql.first(connection, VERSION, row -> version(row, name), space, entry, version);
     }
 
-    /** Inserts a content. Throws BUSY if its pin is already in use: among a billion random pins, two may collide. */
-    static void insertContent(Connection connection, int space, VersionDraft draft, Owner owner, Instant now)
-            throws SQLException {
-        UUID pin = draft.content();
-        StoredObject object = draft.object();
-        HexFormat hex = HexFormat.of();
-        Optional<ContentEncoding> encoding = draft.encrypted().map(PrivateContent::encoding);
-        int rows = Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
-                object.digests().sha1().map(hex::parseHex).orElse(null),
-                hex.parseHex(object.tag(), 0, 2 * Digest.BYTES),
-                object.digests().sha512().map(hex::parseHex).orElse(null), now,
-                encoding.map(one -> one.key().bytes()).orElse(null),
-                draft.encrypted().flatMap(PrivateContent::md5).map(hex::parseHex).orElse(null),
-                encoding.filter(ContentEncoding::isCompressed).isPresent(),
-                draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null),
-                draft.encrypted().isPresent() ? null : owner.id(),
-                draft.inline().map(InlineBytes::data).orElse(null), pin, pin);
-        if (rows == 0) {
-            throw pinInUse();
-        }
-    }
-
     public static ProblemException pinInUse() {
         return BUSY.because("the node chose an id that is in use; try again", RETRY);
-    }
-
-    static void insertVersion(Connection connection, int space, long entry, FileVersion version,
-            Optional<UUID> author, String owner) throws SQLException {
-        Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
-                version.object().label().mediaType(), json(version.object().label().headers()),
-                json(version.metadata()), version.storedAt(), version.stat().seconds().orElse(null),
-                version.isExecutable(), author.orElse(null), owner);
-    }
-
-    /** Replaces the current version of a locked file by one with the same number and the same bytes. */
-    static void rewrite(Connection connection, int space, long entry, FileVersion version) throws SQLException {
-        Label label = version.object().label();
-        Sql.run(connection, REWRITE, version.content(), label.mediaType(), json(label.headers()),
-                json(version.metadata()), version.stat().seconds().orElse(null), version.isExecutable(),
-                version.storedAt(), space, entry, version.number(), space, entry);
     }
 
     /** Sets the values that {@code given} has on a version of a locked file; returns whether this is a change. */
@@ -231,6 +171,9 @@ public final class FileRows {
     }
 
     public static String json(Map<String, String> metadata) {
+        if (metadata.isEmpty()) {
+            return "{}";
+        }
         Document document = new Document();
         metadata.forEach(document::with);
         return new String(Format.JSON.write(document), StandardCharsets.UTF_8);
@@ -240,13 +183,6 @@ public final class FileRows {
     static Deleted deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
         return release(connection, space,
                 Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, space, entry, space), releaseAt);
-    }
-
-    /** Deletes one version of a file. */
-    static Deleted deleteOne(Connection connection, int space, long entry, int version, Instant releaseAt)
-            throws SQLException {
-        return release(connection, space, Sql.rows(connection, DELETE_ONE, FileRows::content, space, entry, version),
-                releaseAt);
     }
 
     /** How many versions, contents and parts were deleted, and the bytes that this has freed. */
@@ -259,13 +195,6 @@ public final class FileRows {
         List<UUID> contents = Sql.rows(connection, DELETE_OLDER, FileRows::content, space,
                 connection.createArrayOf("bigint", entries.toArray()), limit);
         return release(connection, space, contents, releaseAt);
-    }
-
-    /** Deletes all versions of these files. */
-    static Deleted deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt)
-            throws SQLException {
-        return release(connection, space, Sql.rows(connection, DELETE_ALL, FileRows::content, space,
-                connection.createArrayOf("bigint", entries.toArray())), releaseAt);
     }
 
     /**

@@ -106,7 +106,8 @@ public final class FolderRows {
 
     /** Throws FORBIDDEN if the caller may not delete the folder and everything in it. */
     public static void requireRights(Connection connection, Change.Target folder, Caller caller) throws SQLException {
-        if (!folder.inherited().has(Right.DELETE) && queryLong(connection, NOT_OWNED, folder.space(), folder.entry(),
+        if (!folder.locked().found().inherited().has(Right.DELETE)
+                && queryLong(connection, NOT_OWNED, folder.space(), folder.entry(),
                 folder.space(), folder.space(), caller.withoutLimit().subjects(connection)) != 0) {
             throw FORBIDDEN.because("the folder contains files or folders that are not yours, to which you do not "
                     + "have the right 'delete'");

@@ -65,6 +65,11 @@ public record PathState(Found found, Optional<Bucket> bucket, boolean hasLocks, 
         return bucket.orElseThrow();
     }
 
+    /** Whether a version that is replaced at this path becomes history, and so leaves the quota. */
+    boolean makesHistory() {
+        return !found.path().isPublic() && bucket.stream().allMatch(in -> in.versioning() == Bucket.Versioning.NEVER);
+    }
+
     /** The {@link #current} version. */
     public Optional<FileVersion> version() {
         return current.map(Current::version);

@@ -42,7 +42,7 @@ final class RowLimit {
     private final Map<String, Meter> meters = new ConcurrentHashMap<>();
 
     /** Charges a change to its space. Call this last: it may lock a row until the commit. Throws QUOTA_EXCEEDED. */
-    void charge(Change change, String space, Action action) throws SQLException {
+    void charge(Connection connection, Change change, String space, Action action) throws SQLException {
         long bytes = change.rows().bytes();
         if (bytes == 0) {
             return;
@@ -53,15 +53,21 @@ final class RowLimit {
         if (hasRoom && earlier + bytes < STEP_BYTES) {
             return;
         }
-        RowUsage after = RowUsage.add(change.connection(), space, earlier + bytes);
+        RowUsage after = RowUsage.add(connection, space, earlier + bytes);
         meter.reported = Optional.of(after);
         try {
             // A small change may cross the limit. Otherwise a space would never be full, and refuse no upload early.
-            require(change, space, action, after.plus(-Math.min(bytes, STEP_BYTES)));
+            require(connection, change, space, action, after.plus(-Math.min(bytes, STEP_BYTES)));
         } catch (ProblemException e) {
             meter.unreported.addAndGet(earlier);
             throw e;
         }
+    }
+
+    /** Whether the last report left no room for this caller, so that {@link #charge} may refuse its change. */
+    boolean isNearlyFull(String space, Caller caller) {
+        Meter meter = meters.get(space);
+        return meter != null && meter.reported.isPresent() && !meter.hasRoom(caller);
     }
 
     /** Refuses an upload before its bytes arrive. Runs no statement unless the space was nearly full. */
@@ -73,12 +79,13 @@ final class RowLimit {
         }
     }
 
-    private static void require(Change change, String space, Action action, RowUsage usage) throws SQLException {
+    private static void require(Connection connection, Change change, String space, Action action, RowUsage usage)
+            throws SQLException {
         if (action == Action.REWIND) {
             return;  // a batch must not fail; it has checked the rows before
         }
         boolean isDeletion = action == Action.TRASH || action == Action.DELETE || action == Action.PURGE;
-        usage.requireOwnerFrom(isDeletion ? OTHERS_DELETE : RowUsage.OTHERS_ADD, change.connection(), space,
+        usage.requireOwnerFrom(isDeletion ? OTHERS_DELETE : RowUsage.OTHERS_ADD, connection, space,
                 change.caller());
         if (isDeletion && (!change.rows().needsReserve() || change.caller().isAdministrator())) {
             return;

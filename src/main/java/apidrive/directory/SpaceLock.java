@@ -24,6 +24,10 @@ final class SpaceLock {
     private static final String SHARED_SOON =
             "set_config('lock_timeout', '100ms', true), " + SHARED + ", set_config('lock_timeout', '60s', true)";
 
+    /** Statements on arrays would otherwise be planned anew for each length. */
+    private static final String FOR_SEVERAL = "set_config('plan_cache_mode', 'force_generic_plan', true), "
+            + "set_config('lock_timeout', '250ms', true), " + SHARED + SHORT_STATEMENTS;
+
     private SpaceLock() {
     }
 
@@ -32,17 +36,25 @@ final class SpaceLock {
     }
 
     /**
-     * Acquires the lock that an action needs. The exclusive changes and folder copies of one address first wait for
+     * Acquires the lock for an action. The exclusive changes and folder copies of one address first wait for
      * each other. So another writer waits for one of them, and not for all that the address has sent. Each
      * further statement of the transaction may take {@link TimeLimit#OF_REQUEST}.
      */
-    static void acquire(Connection connection, Action action, FilePath path, String address) throws SQLException {
-        boolean isExclusive = action.isExclusive(path);
+    static void acquire(Connection connection, Action action, FilePath path, String address, boolean isExclusive)
+            throws SQLException {
         if (isExclusive || action == Action.COPY && path.isFolder()) {
             acquireInTurn(connection, path.space(), address, isExclusive ? EXCLUSIVE : SHARED);
         } else {
             Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, key(path.space()));
         }
+    }
+
+    /**
+     * Acquires the shared lock for a transaction with the changes of several clients. This and each further wait for
+     * a lock fails with the state LOCK_NOT_AVAILABLE after 250 ms, so that all do not wait for what one of them needs.
+     */
+    static void acquireForSeveral(Connection connection, String space) throws SQLException {
+        Sql.rows(connection, SELECT + FOR_SEVERAL, row -> row, key(space));
     }
 
     /** Acquires the exclusive locks of two spaces like those of an action. The order of names avoids deadlocks. */

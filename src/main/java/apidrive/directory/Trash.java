@@ -97,8 +97,9 @@ public final class Trash {
      * precondition throws.
      */
     public void add(FilePath path, Caller caller, Precondition condition) {
-        directory.run(Action.TRASH, path, caller, change -> {
+        directory.changeFiles(Action.TRASH, List.of(path), caller, change -> {
             add(change, path, condition);
+            return null;
         });
     }
 
@@ -254,7 +255,7 @@ public final class Trash {
         });
     }
 
-    /** Moves an item to {@code path}. The transaction must have the exclusive lock on the space. */
+    /** Moves an item to {@code path}. For a folder, the transaction must have the exclusive lock on the space. */
     public static void restore(Change change, long number, FilePath path) throws SQLException {
         Found folder = change.folder(path.parent());
         folder.require(Right.ADD);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
@@ -79,7 +80,8 @@ public final class TrashCleanupJob implements Job {
         if (older.rows() >= OLDER_VERSIONS) {
             return Quota.Growth.ofStored(-older.bytes());
         }
-        long freed = older.bytes() + FileRows.deleteAll(connection, space, entries, releaseAt).bytes();
+        List<UUID> contents = VersionRows.deleteAll(connection, space, entries);
+        long freed = older.bytes() + FileRows.release(connection, space, contents, releaseAt).bytes();
         EntryRows.delete(connection, space, entries, now);
         return Quota.Growth.ofStored(-freed);
     }

@@ -7,10 +7,14 @@
  * moved or deleted by one UPDATE, however much it contains. A file has versions, and each version has a content.
  * Copies share contents. The transaction that deletes the last version with a content also releases its pin.
  *
- * <p>Each change is one transaction ({@link Change}), which checks the client's preconditions and rights and adds a
- * row to the log of changes. A transaction that writes a file takes a shared advisory lock on the space; a transaction
- * that moves or deletes a folder takes it exclusively. So no file is added to a folder that is being deleted. Locking
- * the row of each folder in a path was rejected: it took a fifth of the time of writing a small file.
+ * <p>Each {@link Change} is atomic: it checks the client's preconditions and rights, and adds a row to the log of
+ * changes. Concurrent writes and deletions of files in one private space commit together ({@link SharedTransactions}).
+ * The rules are the same either way: they read a {@link LockedPath}, and return {@link PendingRows}.
+ *
+ * <p>A transaction that writes or deletes a file takes a shared advisory lock on the space; a transaction that moves
+ * or deletes a folder takes it exclusively. So no file is added to a folder that is being deleted. Locking the row of
+ * each folder in a path was rejected: it took a fifth of the time of writing a small file. A name that does not exist
+ * is not locked: the loser of a race for it violates a unique index, and runs again.
  *
  * <p>The rows of a space have a limit in bytes, apart from its quota ({@link RowLimit}). Changes only add to an
  * estimate, and {@link RowCountJob} corrects it. An exact counter was rejected: it needs triggers on fifteen tables,

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageLimit;
-import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
@@ -69,14 +68,11 @@ public final class Drive {
 
     /**
      * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged.
-     * Throws TOO_LARGE, QUOTA_EXCEEDED and RATE_LIMITED, before the bytes are read if their number is known;
+     * Throws TOO_LARGE, QUOTA_EXCEEDED and RATE_LIMITED, before the bytes are read if they are known to exceed 64 KiB;
      * DIGEST_MISMATCH; and errors from chunk writes.
      */
     public WrittenVersion write(FilePath path, Upload upload, Precondition condition) throws IOException {
-        // For a small public file, asking the directory early would cost more than it can save.
-        boolean isSmall = upload.length() >= 0 && upload.length() <= Chunk.MAX_BYTES;
-        Destination<WrittenVersion> file = file(path, condition);
-        return write(path.isPublic() && isSmall ? Destination.inPublic(path.space(), file.commit()) : file, upload);
+        return write(file(path, condition), upload);
     }
 
     /** Writes to any destination, with the checks and errors of {@link #write(FilePath, Upload, Precondition)}. */

@@ -84,9 +84,8 @@ class DirectoryTest {
             CompletableFuture<Long> room =
                     CompletableFuture.supplyAsync(() -> directory.requirePut(file("a"), CALLER, Precondition.NONE));
             awaitBlockedStatement();
-            Change change = new Change(writer, CALLER, NOON, NOON, new EncryptionRule(Optional.empty()));
-            Change.Target target = change.target(file("a"));
-            change.delete(target.space(), target.entry());
+            Change change = changeOn(writer);
+            change.delete(change.lock(file("a")));
             writer.commit();
 
             assertThat(room.get()).isPositive();
@@ -311,7 +310,7 @@ class DirectoryTest {
         put("a/" + LONG, "x");
         try (Connection writer = database.owner().getConnection()) {
             writer.setAutoCommit(false);
-            Directory.put(new Change(writer, CALLER, NOON, NOON, new EncryptionRule(Optional.empty())),
+            Directory.put(changeOn(writer),
                     file("a/" + LONG + "12"), Precondition.NONE, draft("x"));
             Sql.run(writer, "LOCK directory.version IN SHARE MODE");
             CompletableFuture<String> copy = CompletableFuture.supplyAsync(() -> outcome(() -> copy("a/", "ab/")));
@@ -349,9 +348,7 @@ class DirectoryTest {
         put("one", "x");
         directory.copy(file("one"), Optional.empty(), file("two"), CALLER, Precondition.NONE, false);
         CompletableFuture<Void> other = directory.change(Action.WRITE, file("one"), CALLER, change -> {
-            Change.Target one = change.target(file("one"));
-            FileRows.deleteAll(change.connection(), one.space(), List.of(one.entry()), NOON);
-            EntryRows.delete(change.connection(), one.space(), List.of(one.entry()), change.now());
+            change.delete(change.lock(file("one")));
             CompletableFuture<Void> begun = CompletableFuture.runAsync(() ->
                     directory.delete(file("two"), CALLER, Precondition.NONE, false));
             begun.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();  // it waits for this transaction
@@ -359,6 +356,10 @@ class DirectoryTest {
         });
         other.get();
         assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
+    }
+
+    private static Change changeOn(Connection writer) {
+        return new Change(Optional.of(writer), CALLER, NOON, NOON, EncryptionRule.of(null), List.of());
     }
 
     /** Begins a transaction that stops others after they have found a path and checked their rights. */

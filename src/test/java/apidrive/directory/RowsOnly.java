@@ -10,7 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.Label;
@@ -121,6 +125,13 @@ public abstract class RowsOnly {
         do {
             pause = job.step(directory.now());
         } while (pause.toSeconds() < 1);
+    }
+
+    /** Runs clients, numbered from 0, each on its own thread. Throws if one of them does. */
+    protected static void runAtOnce(int clients, IntConsumer client) {
+        CompletableFuture.allOf(IntStream.range(0, clients).mapToObj(number -> CompletableFuture
+                .runAsync(() -> client.accept(number), task -> Threads.start("client", task)))
+                .toArray(CompletableFuture[]::new)).join();
     }
 
     /** Setting the quota counts the bytes anew. */

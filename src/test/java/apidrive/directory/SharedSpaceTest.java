@@ -213,8 +213,7 @@ class SharedSpaceTest {
                 SELECT space, entry, generate_series(2, 100), content, 'a/a', '{}', now() FROM directory.version""");
 
         assertThatThrownBy(() -> directory.run(Action.DELETE, path("file"), EVE, change -> {
-            Change.Target file = change.target(path("file"));
-            change.delete(file.space(), file.entry());
+            change.delete(change.lock(path("file")));
             assertThat(change.rows().writtenBytes()).isGreaterThan(100 * 256);
             throw Change.exists(path("file"));
         })).matches(FILE_EXISTS::matches);

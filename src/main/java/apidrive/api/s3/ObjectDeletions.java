@@ -22,7 +22,7 @@ import com.google.common.collect.Lists;
 /** Answers DeleteObject and DeleteObjects. */
 record ObjectDeletions(S3Storage storage, S3Call call) {
     private static final int MAX_KEYS = 1_000;
-    private static final int BATCH = 50;  // keys in one transaction, during which the writers of the space wait
+    private static final int BATCH = 50;  // keys in one change; it may have 64
 
     Answer deleteOne() {
         S3Request request = call.request();

@@ -15,7 +15,8 @@ import javax.sql.DataSource;
  * because PostgreSQL would make it visible before a standby has it.
  */
 public final class Database {
-    private static final int ATTEMPTS = 3;  // the loser of a deadlock usually succeeds on its second attempt
+    /** How often a transaction runs at most. The loser of a deadlock or of a race usually needs two attempts. */
+    public static final int ATTEMPTS = 4;
 
     /** Work that uses a connection. It runs again from the start if its transaction is retried. */
     @FunctionalInterface

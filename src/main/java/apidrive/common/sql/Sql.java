@@ -104,6 +104,11 @@ public final class Sql {
         return connection.createArrayOf(type, items.stream().map(value).toArray());
     }
 
+    /** Returns a value for a parameter of the type {@code bytea[]}, with one element, or null, for each item. */
+    public static <T> byte[][] byteArrays(Collection<T> items, Function<T, byte[]> value) {
+        return items.stream().map(value).toArray(byte[][]::new);
+    }
+
     /** Returns the elements of an array column, of which none is null; none if the column is null. */
     public static <T> List<T> list(ResultSet row, String column, Class<T> type) throws SQLException {
         Array array = row.getArray(column);

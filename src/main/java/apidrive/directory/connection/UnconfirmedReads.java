@@ -2,9 +2,12 @@ package apidrive.directory.connection;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -27,6 +30,7 @@ public final class UnconfirmedReads implements AutoCloseable {
     public static final String WRITE =
             "SELECT pg_postmaster_start_time(), pg_logical_emit_message(true, 'apidrive', ''::text)";
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<Others> OTHERS = new ThreadLocal<>();
     private static final long RUNNING = Long.MAX_VALUE;  // the number of a read that has not ended
 
     /** One run of a database server. Numbers this node's reads from it in the order of their ends. Thread-safe. */
@@ -56,6 +60,24 @@ public final class UnconfirmedReads implements AutoCloseable {
             if (writtenOn.equals(server.started)) {
                 server.lastConfirmed.accumulateAndGet(last, Math::max);
             }
+        }
+    }
+
+    /** The threads that wait while this one runs a transaction for them. What it reads and writes is theirs too. */
+    public static final class Others implements AutoCloseable {
+        private final Set<UnconfirmedReads> waiting = new HashSet<>();
+        private Optional<Server> inUse = Optional.empty();
+
+        /** Adds a thread while this one has its connection. */
+        public void add(UnconfirmedReads reads) {
+            if (reads != CURRENT.get() && waiting.add(reads)) {
+                reads.start(inUse);
+            }
+        }
+
+        @Override
+        public void close() {
+            OTHERS.remove();
         }
     }
 
@@ -99,28 +121,47 @@ public final class UnconfirmedReads implements AutoCloseable {
     }
 
     /** Returns what this thread tracks. */
-    static Optional<UnconfirmedReads> current() {
+    public static Optional<UnconfirmedReads> current() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Begins to work for other threads too, until the result is closed. */
+    public static Others forOthers() {
+        Others others = new Others();
+        OTHERS.set(others);
+        return others;
     }
 
     /** This thread has borrowed a connection; {@code server} is empty if commits are not synchronous. */
     static void recordStart(Optional<Server> server) {
-        current().ifPresent(reads -> {
-            reads.inUse = server;
-            server.ifPresent(used -> reads.lastReads.put(used, RUNNING));
-        });
+        Optional.ofNullable(OTHERS.get()).ifPresent(others -> others.inUse = server);
+        served().forEach(reads -> reads.start(server));
     }
 
     /** This thread is about to return its connection. */
     static void recordEnd(boolean hasWritten) {
-        current().ifPresent(reads -> reads.inUse.ifPresent(used -> {
-            if (hasWritten) {
-                reads.lastReads.remove(used);
-                reads.hasWritten = true;
+        served().forEach(reads -> reads.end(hasWritten));
+    }
+
+    private static Stream<UnconfirmedReads> served() {
+        return Stream.concat(current().stream(),
+                Optional.ofNullable(OTHERS.get()).stream().flatMap(others -> others.waiting.stream()));
+    }
+
+    private void start(Optional<Server> server) {
+        inUse = server;
+        server.ifPresent(used -> lastReads.put(used, RUNNING));
+    }
+
+    private void end(boolean isWrite) {
+        inUse.ifPresent(used -> {
+            if (isWrite) {
+                lastReads.remove(used);
+                hasWritten = true;
             } else {
-                reads.lastReads.put(used, used.lastRead.incrementAndGet());
+                lastReads.put(used, used.lastRead.incrementAndGet());
             }
-        }));
+        });
     }
 
     /** Commits {@link #WRITE}; returns the start time of the server that has confirmed it. */

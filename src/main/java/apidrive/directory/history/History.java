@@ -107,10 +107,12 @@ public final class History {
      * True in a public space, which has no history.
      */
     public static boolean mayRemove(Connection connection, String space, Caller caller) throws SQLException {
-        if (FilePath.isPublic(space)) {
-            return true;
-        }
-        return isOwner(connection, space, caller) ? caller.credential().isEmpty() : caller.isAdministrator();
+        return FilePath.isPublic(space) || mayRemove(space, caller, isOwner(connection, space, caller));
+    }
+
+    /** Whether the caller may remove history early, given whether it {@linkplain #isOwner is the owner}. */
+    public static boolean mayRemove(String space, Caller caller, boolean isOwner) {
+        return FilePath.isPublic(space) || (isOwner ? caller.credential().isEmpty() : caller.isAdministrator());
     }
 
     /** Whether the space belongs to the caller's account or to one of its groups; false for a limited credential. */

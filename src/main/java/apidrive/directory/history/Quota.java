@@ -5,7 +5,9 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
@@ -121,6 +123,18 @@ public final class Quota {
                         + "on the account page, or wait until they have ended");
             }
         }, used, growth.stored(), growth.parts(), space);
+    }
+
+    /** Adds what several changes of a private space add, as if those that free bytes had come first. */
+    public static void add(Connection connection, String space, List<Growth> changes) throws SQLException {
+        Map<Boolean, Growth> sums = changes.stream().collect(Collectors.partitioningBy(growth -> growth.used() > 0,
+                Collectors.reducing(Growth.NONE, Growth::plus)));
+        if (sums.get(false).used() == 0) {
+            add(connection, space, sums.get(false).plus(sums.get(true)));
+        } else {
+            add(connection, space, sums.get(false));
+            add(connection, space, sums.get(true));
+        }
     }
 
     /** Adds to the counters of a private space, also beyond its quota. Call this last, like {@link #add}. */

@@ -24,15 +24,14 @@ import apidrive.common.tree.StoredObject;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
-import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
-import apidrive.directory.FileVersion;
+import apidrive.directory.FileWrite;
+import apidrive.directory.LockedPath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
-import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -150,26 +149,24 @@ public final class HifadhiSpace {
             PathLookup.Found folder = change.folder(path.parent());
             folder.rights().require(path, Right.ADD, Right.DELETE);
             change.addContent(folder.space(), draft);
-            FileVersion version = new VersionDraft(draft.content(), labelled, draft.encrypted(), draft.metadata())
-                    .version(1, change.now());
-            boolean isNew = true;
-            Optional<Long> entry;
-            while ((entry = EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null,
-                    null, version, Optional.empty())).isEmpty()) {
-                deleteExisting(change, folder, target);
-                isNew = false;
+            LockedPath name = change.lock(path);
+            boolean isNew = !name.found().exists();
+            while (name.found().exists()) {
+                if (!target.isOverride()) {
+                    throw Change.exists(path);
+                }
+                change.delete(name);
+                name = change.lock(path);
             }
-            change.rows().addEntry(folder.path(), path.key());
-            change.rows().addVersion(version);
-            change.addUsed(bytes.size());
-            EntryPath file = EntryPath.of(folder, path.key(), entry.get());
-            change.log(Action.WRITE, file);
+            WrittenVersion written = new FileWrite(change,
+                    new VersionDraft(draft.content(), labelled, draft.encrypted(), draft.metadata())).create(name);
+            change.log(Action.WRITE, written.file());
             if (target.isPublic()) {
                 change.require(Action.SHARE);
                 Shares.insert(change, new Shares.Grant(path, READ, Optional.empty()), Subjects.EVERYBODY,
                         Optional.empty(), caller);
             }
-            return new WrittenVersion(version, isNew, file);
+            return new WrittenVersion(written.version(), isNew, written.file());
         });
     }
 
@@ -226,17 +223,6 @@ public final class HifadhiSpace {
     /** Deletes a batch of expired shares; returns whether there may be more. */
     public boolean deleteExpiredShares() {
         return database.update(DELETE_EXPIRED, BATCH) == BATCH;
-    }
-
-    private static void deleteExisting(Change change, PathLookup.Found folder, Target target) throws SQLException {
-        if (!target.isOverride()) {
-            throw Change.exists(target.path());
-        }
-        Optional<EntryRows.Locked> existing =
-                EntryRows.lock(change.connection(), folder.space(), folder.last(), target.path().key());
-        if (existing.isPresent()) {
-            change.delete(folder.space(), existing.get().entry());
-        }
     }
 
     private Shares.Grant readGrant(FilePath file, Duration lifetime) {

@@ -61,7 +61,7 @@ public final class AdministratorReads {
             return;
         }
         Event event = Event.of(Action.READ, EntryPath.of(found)).withDetail("version " + version.number());
-        database.run(connection -> ChangeTable.add(connection, caller, now, List.of(event)));
+        database.run(connection -> ChangeTable.add(connection, caller, now, event));
         logged.put(read, now);
     }
 

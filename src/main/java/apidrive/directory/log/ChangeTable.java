@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
@@ -24,7 +26,7 @@ public final class ChangeTable {
     private static final String INSERT = """
             INSERT INTO directory.change (at, logged_at, actor, client, space, action, entry, is_folder, path, folders,
                                           old_path, old_folders, detail, objects)
-            SELECT ?, clock_timestamp(), ?, ?::cidr, space, action, entry, is_folder, path, folders::bigint[],
+            SELECT ?, clock_timestamp(), actor, client::cidr, space, action, entry, is_folder, path, folders::bigint[],
                    old_path, old_folders::bigint[], detail,
                    CASE WHEN NOT directory.is_watched(space, path, old_path) THEN NULL
                         WHEN removed IS NOT NULL
@@ -32,10 +34,10 @@ public final class ChangeTable {
                         WHEN action IN ('trash', 'delete') AND NOT is_folder THEN '[[""]]'
                         WHEN action IN ('write', 'copy', 'move', 'restore', 'trash', 'delete')
                         THEN directory.list_objects(space, entry, (folders::bigint[] || entry)[2], action, ?) END
-              FROM unnest(?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[], ?::text[], ?::text[],
-                          ?::text[], ?::text[], ?::text[], ?::boolean[])
-                   AS event (space, action, entry, is_folder, path, folders, old_path, old_folders, detail, removed,
-                             is_marker)
+              FROM unnest(?::text[], ?::text[], ?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[],
+                          ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::boolean[])
+                   AS event (actor, client, space, action, entry, is_folder, path, folders, old_path, old_folders,
+                             detail, removed, is_marker)
             RETURNING octet_length(objects)""";
     /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
     private static final String DELETE = """
@@ -50,18 +52,30 @@ public final class ChangeTable {
                             ELSE LEAST(?::timestamptz, ?::timestamptz - make_interval(days => history_days)) END
                   FROM directory.space WHERE space = ?)""");
 
+    /** A new row. {@code onListed} gets the bytes of the list of files that the row has for webhooks. */
+    public record Row(Caller caller, Event event, LongConsumer onListed) {
+    }
+
     private ChangeTable() {
     }
 
-    /**
-     * Adds rows in this order, with one statement, after the changes and in their transaction.
-     *
-     * @return the bytes of the lists of files that the rows have for webhooks
-     */
-    public static long add(Connection connection, Caller caller, Instant now, List<Event> events) throws SQLException {
+    /** Adds a row that counts against no limit. */
+    public static void add(Connection connection, Caller caller, Instant now, Event event) throws SQLException {
+        add(connection, List.of(new Row(caller, event, bytes -> { })), now);
+    }
+
+    /** Adds rows in this order, with one statement, after the changes and in their transaction. */
+    public static void add(Connection connection, List<Row> rows, Instant now) throws SQLException {
+        if (rows.isEmpty()) {
+            return;
+        }
+        List<Event> events = rows.stream().map(Row::event).toList();
         long folders = events.stream().filter(event -> event.target().path().isFolder()).count();
-        return Sql.rows(connection, INSERT, row -> row.getLong(1), now, caller.name(), caller.client(),
+        Iterator<Row> inserted = rows.iterator();
+        Sql.each(connection, INSERT, row -> inserted.next().onListed().accept(row.getLong(1)), now,
                 (int) Math.min(MAX_LISTED, MAX_LISTED_IN_ALL / Math.max(1, folders)),
+                Sql.array(connection, "text", rows, row -> row.caller().name()),
+                Sql.array(connection, "text", rows, row -> row.caller().client()),
                 Sql.array(connection, "integer", events, event -> event.target().space()),
                 Sql.array(connection, "text", events, event -> event.action().text()),
                 Sql.array(connection, "bigint", events, event -> event.target().entry().orElse(null)),
@@ -74,8 +88,7 @@ public final class ChangeTable {
                 Sql.array(connection, "text", events, event -> event.detail().orElse(null)),
                 Sql.array(connection, "text", events, event -> event.removal().map(Removal::versionId).orElse(null)),
                 Sql.array(connection, "boolean", events,
-                        event -> event.removal().filter(Removal::isNewMarker).isPresent()))
-                .stream().mapToLong(Long::longValue).sum();
+                        event -> event.removal().filter(Removal::isNewMarker).isPresent()));
     }
 
     /** Makes room in a space: keeps 30 days and the time of its history, or in a public space one day. */

@@ -52,6 +52,11 @@ public record EntryPath(int space, FilePath path, List<Long> entries) {
         return paths;
     }
 
+    /** The first {@code count} keys of this path, which must exist. */
+    public EntryPath first(int count) {
+        return new EntryPath(space, path.first(count), entries.subList(0, count + 1));
+    }
+
     /** The number of the file or folder; empty if the path has none. */
     public Optional<Long> entry() {
         return entries.stream().skip(path.keys().size()).findFirst();

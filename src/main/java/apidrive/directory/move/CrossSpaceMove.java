@@ -12,6 +12,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.FileWrite;
 import apidrive.directory.FolderRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
@@ -83,6 +84,6 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         FileVersion version = moved.current().orElseThrow();
         SharedContents.add(target, moved.space(), folder.space(), List.of(version.content()));
         return Event.of(Action.WRITE,
-                target.write(folder, to.key(), VersionDraft.of(version), Precondition.NONE).file());
+                new FileWrite(target, VersionDraft.of(version)).to(target.lock(to), Precondition.NONE).file());
     }
 }

@@ -22,11 +22,11 @@ import apidrive.directory.right.Right;
  * Each share remembers its own end, so that the save can resume it.
  */
 public final class Renames {
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    /** The longest time between the two steps of a save. */
+    public static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
     private static final String RECORD =
             "UPDATE directory.place SET renamed_by = ?::uuid WHERE entry = ? AND space = ? AND until = ?";
-    /** One statement looks for both, because each write of a new file runs it. */
     private static final String LOCK = """
             WITH given AS (SELECT ?::integer AS space, ?::bigint AS parent, ?::text COLLATE "C" AS key),
             present AS (

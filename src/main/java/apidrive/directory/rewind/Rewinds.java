@@ -9,7 +9,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
@@ -176,8 +175,8 @@ public final class Rewinds {
         Past.oldest(connection, folder.space(), caller, now);  // a password reset may have come during the comparison
         Rewind rewind = find(connection, folder.space());
         if (!rewind.isFinished()) {
-            ChangeTable.add(connection, caller, now, List.of(Event.of(Action.REWIND,
-                    EntryPath.of(PathLookup.find(connection, folder, caller))).withDetail(past.moment().toString())));
+            ChangeTable.add(connection, caller, now, Event.of(Action.REWIND,
+                    EntryPath.of(PathLookup.find(connection, folder, caller))).withDetail(past.moment().toString()));
         }
         return rewind;
     }

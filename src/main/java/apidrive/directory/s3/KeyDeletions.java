@@ -1,8 +1,9 @@
 package apidrive.directory.s3;
 
+import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.sql.SqlFailure.SERIALIZATION_FAILURE;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +11,15 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
-import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.LockRows;
+import apidrive.directory.LockedPath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Trash;
@@ -27,10 +29,7 @@ import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
-/**
- * Deletes S3 objects and their versions. A deletion locks the space exclusively, because it also deletes the folders
- * that existed only for the key. Thread-safe.
- */
+/** Deletes S3 objects and their versions, and the folders that existed only for them. Thread-safe. */
 public final class KeyDeletions {
     private static final String INSERT = """
             INSERT INTO directory.deleted_key (space, bucket, key, number, entry, marker, deleted_at)
@@ -38,19 +37,6 @@ public final class KeyDeletions {
                               WHERE (space, bucket, key) = (given.space, given.bucket, given.key)),
                    ?::bigint, ?::uuid, ?
               FROM (VALUES (?::integer, ?::bigint, ?::text)) AS given (space, bucket, key)""";
-    /**
-     * Keeps a folder that a client has created, shared or annotated, that was once a bucket with versioning, or to
-     * which a credential is limited.
-     */
-    private static final String IS_UNUSED_FOLDER = """
-            SELECT FROM directory.entry AS folder
-             WHERE space = ? AND entry = ? AND NOT is_explicit AND attributes IS NULL AND versioning IS NULL
-               AND NOT EXISTS (SELECT FROM directory.entry WHERE space = folder.space AND parent = folder.entry)
-               AND NOT EXISTS (SELECT FROM directory.right WHERE space = folder.space AND entry = folder.entry)
-               AND NOT EXISTS (SELECT FROM directory.credential WHERE folder_entry = folder.entry)
-               AND NOT EXISTS (SELECT FROM directory.dead_properties
-                                WHERE space = folder.space AND entry = folder.entry)
-               AND NOT EXISTS (SELECT FROM directory.entry_tag WHERE space = folder.space AND entry = folder.entry)""";
 
     /**
      * A key or version to delete.
@@ -74,47 +60,58 @@ public final class KeyDeletions {
     }
 
     /**
-     * Deletes one or more keys of a space in one transaction; a missing key or version is no error. Throws
+     * Deletes 1 to 64 keys of a space in one transaction; a missing key or version is no error. Throws
      * BUCKET_NOT_FOUND and the errors of {@link Directory}.
      *
      * @return for each deletion, the id of the delete marker that it added or removed
      */
     public List<Optional<String>> delete(List<Deletion> deletions, Caller caller) {
-        return directory.change(Action.PURGE, deletions.get(0).key().path(), caller, change -> {
+        List<FilePath> paths = deletions.stream().map(deletion -> deletion.key().path()).toList();
+        return directory.changeFiles(Action.DELETE, paths, caller, change -> {
             List<Optional<String>> markers = new ArrayList<>();
+            List<EntryPath> leftFolders = new ArrayList<>();
             for (Deletion deletion : deletions) {
-                markers.add(delete(change, deletion, Optional.empty()));
+                markers.add(delete(change, deletion, Optional.empty(), leftFolders));
             }
+            change.deleteUnusedFolders(leftFolders);
             return markers;
         });
     }
 
     /**
-     * Deletes what a lifecycle rule has expired, as a part of a change that locks the space exclusively. Returns false
-     * if a client has changed, replaced or deleted that version since it was read.
+     * Deletes what a lifecycle rule has expired, as a part of a change. Returns false if a client has changed,
+     * replaced or deleted that version since it was read.
      */
     static boolean expire(Change change, ObjectKey key, ExpiredVersions.Expired expired) throws SQLException {
         KeyVersion version = expired.version();
         boolean isCurrentObject = version.isLatest() && !version.isDeleteMarker();
         Optional<String> id = isCurrentObject ? Optional.empty() : Optional.of(version.id());
-        if (find(change, key).find(id).map(KeyHistory.Item::version).filter(expired::matches).isEmpty()) {
+        KeyHistory history = KeyHistory.lock(change, key, Right.DELETE);
+        if (history.find(id).map(KeyHistory.Item::version).filter(expired::matches).isEmpty()) {
             return false;
         }
-        delete(change, new Deletion(key, id, Optional.empty()), Optional.of(expired.ruleId()));
+        List<EntryPath> leftFolders = new ArrayList<>();
+        delete(change, new Deletion(key, id, Optional.empty()), Optional.of(expired.ruleId()), leftFolders);
+        change.deleteUnusedFolders(leftFolders);
         return true;
     }
 
     /** What a lifecycle rule deletes always becomes history, so that a wrong rule can be undone. */
-    private static Optional<String> delete(Change change, Deletion deletion, Optional<String> ruleId)
-            throws SQLException {
+    private static Optional<String> delete(Change change, Deletion deletion, Optional<String> ruleId,
+            List<EntryPath> leftFolders) throws SQLException {
         ObjectKey key = deletion.key();
-        Found found = PathLookup.find(change.connection(), key.path(), change.caller());
-        if (change.caller().isGuest() && (deletion.versionId().isPresent() || !found.rights().has(Right.DELETE))) {
+        LockedPath file = change.lock(key.path());
+        if (change.caller().isGuest()
+                && (deletion.versionId().isPresent() || !file.found().rights().has(Right.DELETE))) {
             throw FORBIDDEN.because("the owner of this bucket does not let you delete this key or version");
         }
-        KeyHistory history = KeyHistory.of(change.connection(), key, found, Right.DELETE);
-        LockRows.requireRemovable(change.connection(), found.space(), found.path(), change.caller());
-        Optional<KeyHistory.Item> item = history.find(deletion.versionId());
+        boolean isVersioned = file.state().requireBucket(Right.DELETE).versioning() != Bucket.Versioning.NEVER;
+        Optional<KeyHistory.Item> item = KeyHistory.latest(file.state());
+        if (isVersioned || deletion.versionId().isPresent() || !KeyHistory.isLatestKnown(file.state())) {
+            item = KeyHistory.lock(change, key, Right.DELETE).find(deletion.versionId());
+            file = change.lock(key.path());
+        }
+        change.requireRemovable(file);
         Optional<KeyVersion> version = item.map(KeyHistory.Item::version);
         if (deletion.condition().isPresent()) {
             if (version.isEmpty()) {
@@ -123,27 +120,29 @@ public final class KeyDeletions {
             deletion.condition().get().accept(version.get());
         }
         Optional<String> marker = version.filter(KeyVersion::isDeleteMarker).map(KeyVersion::id);
-        if (deletion.versionId().isEmpty() && history.bucket().versioning() != Bucket.Versioning.NEVER) {
-            marker = Optional.of(addMarker(change, key, history));
+        if (deletion.versionId().isEmpty() && isVersioned) {
+            marker = Optional.of(addMarker(change, key, history(change, key, file)));
         } else if (item.isEmpty()) {
             return Optional.empty();
         } else if (deletion.versionId().isEmpty() && ruleId.isPresent()) {
-            change.moveToTrash(change.target(key.path()));
-        } else if (deletion.versionId().isEmpty() && found.exists()) {
-            new VersionRetirement(change, history.bucket(), found.path(), found.last())
-                    .deleteFile(item.get().stored().orElseThrow().number());
+            change.moveToTrash(change.target(file));
+        } else if (deletion.versionId().isEmpty() && file.found().exists()) {
+            VersionRetirement.deleteFile(change, file);
         } else {
             if (deletion.bypassesGovernance() && item.get().stored().isPresent()) {
                 VersionLocks.removeGovernance(change, key, item.get());
             }
-            deleteVersion(change, key, history, item.get());
+            deleteVersion(change, key, history(change, key, file), item.get());
         }
+        Found found = file.found();
         change.rows().addDeletion(found.path());
         Optional<String> added = marker.filter(id -> deletion.versionId().isEmpty());
         Event event = Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
                 deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent())));
         change.log(ruleId.map(id -> event.withDetail("rule " + id)).orElse(event));
-        deleteUnusedFolders(change, found);
+        if (!file.state().hasLocks() || LockRows.around(change.connection(), found.space(), found.path()).isEmpty()) {
+            leftFolders.add(EntryPath.of(found).first(found.entries().size() - (found.exists() ? 2 : 1)));
+        }
         return marker;
     }
 
@@ -193,32 +192,22 @@ public final class KeyDeletions {
         Optional<KeyHistory.Item> next =
                 find(change, key).after("", 1).stream().filter(KeyHistory.Item::isInTrash).findFirst();
         if (item.version().isLatest() && next.isPresent()) {
-            Trash.restore(change, next.get().entry(), key.path());
+            try {
+                Trash.restore(change, next.get().entry(), key.path());
+            } catch (ProblemException e) {
+                if (FILE_EXISTS.matches(e)) {
+                    throw new SQLException("another transaction has just written the key", SERIALIZATION_FAILURE);
+                }
+                throw e;
+            }
         }
+    }
+
+    private static KeyHistory history(Change change, ObjectKey key, LockedPath file) throws SQLException {
+        return KeyHistory.of(change.connection(), key, file.found(), Right.DELETE);
     }
 
     private static KeyHistory find(Change change, ObjectKey key) throws SQLException {
         return KeyHistory.of(change.connection(), key, change.caller(), Right.DELETE);
-    }
-
-    /** Keeps all folders of a key if one of them has a WebDAV lock. */
-    private static void deleteUnusedFolders(Change change, Found file) throws SQLException {
-        Connection connection = change.connection();
-        List<Long> belowBucket = file.entries().subList(2, file.entries().size() - (file.exists() ? 1 : 0));
-        if (belowBucket.isEmpty() || !LockRows.around(connection, file.space(), file.path()).isEmpty()) {
-            return;
-        }
-        int kept = belowBucket.size();
-        while (kept > 0 && Sql.first(connection, IS_UNUSED_FOLDER, row -> true, file.space(),
-                belowBucket.get(kept - 1)).isPresent()) {
-            kept--;
-            EntryRows.delete(connection, file.space(), List.of(belowBucket.get(kept)), change.now());
-        }
-        if (kept < belowBucket.size()) {
-            int names = kept + 2;  // the bucket, the folders that stay, and the highest one that was deleted
-            change.log(Action.DELETE, new EntryPath(file.space(),
-                    new FilePath(file.path().space(), file.path().keys().subList(0, names)),
-                    file.entries().subList(0, names + 1)));
-        }
     }
 }

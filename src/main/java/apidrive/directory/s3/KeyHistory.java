@@ -74,6 +74,8 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     private static final String AFTER_ID = HISTORY.formatted(IS_KEPT,
             "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", LISTED);
     private static final String ALL = HISTORY.formatted(IS_KEPT, "true", DETAILS);
+    /** The first key is "keys"; the locks of spaces have one key, and never collide. */
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(x'6b657973'::integer, hashtext(?))";
     private static final String DELETE_MARKER =
             "DELETE FROM directory.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
 
@@ -95,6 +97,17 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
         boolean isFolder = key.key().endsWith("/") && found.entries().size() == found.path().keys().size();
         return new KeyHistory(connection, Bucket.require(connection, found, right), key.key(),
                 found.exists() || isFolder ? found.last() : NO_ENTRY);
+    }
+
+    /**
+     * Finds a key like {@link #of}, after waiting for the other changes of its versions. A lock on its file is not
+     * enough: the key may have none, or several in the trash.
+     */
+    static KeyHistory lock(Change change, ObjectKey key, Right right) throws SQLException {
+        Connection connection = change.connection();
+        Bucket bucket = change.lock(key.path()).state().requireBucket(right);  // the file first, as a write does
+        Sql.rows(connection, LOCK, row -> row, bucket.entry() + " " + key.key());
+        return of(connection, key, change.lock(key.path()).found(), right);
     }
 
     /** Whether {@link #latest} knows the key: it is a file, or it can be neither a delete marker nor a folder. */

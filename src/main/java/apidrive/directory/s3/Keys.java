@@ -1,7 +1,7 @@
 package apidrive.directory.s3;
 
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,12 +21,15 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
+import apidrive.directory.FileWrite;
 import apidrive.directory.LockRows;
+import apidrive.directory.LockedPath;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathState;
 import apidrive.directory.Precondition;
+import apidrive.directory.S3Columns;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
@@ -41,11 +44,8 @@ import apidrive.directory.right.Right;
  * {@link Directory}. An empty version id means the latest version. Thread-safe.
  */
 public final class Keys {
-    /** A version whose bytes were written again keeps its id, which also tells whether S3 wrote it first. */
-    private static final String SET_ATTRIBUTES = """
-            UPDATE directory.version SET s3_id = CASE WHEN first_at IS NULL THEN ?::uuid ELSE s3_id END,
-                   s3_tags = ?::jsonb, s3_checksum = ?::jsonb
-             WHERE space = ? AND entry = ? AND version = ? RETURNING first_at IS NULL""";
+    private static final String REMOVE_ID =
+            "UPDATE directory.version SET s3_id = NULL WHERE space = ? AND entry = ? AND version = ?";
     private static final String SET_TAGS =
             "UPDATE directory.version SET s3_tags = ?::jsonb WHERE space = ? AND entry = ? AND version = ?";
 
@@ -108,10 +108,10 @@ public final class Keys {
     /** Writes an object, and creates the folders that are missing below the bucket. */
     public KeyVersion put(ObjectKey key, Caller caller, VersionDraft draft, KeyAttributes attributes,
             Precondition condition) {
-        return directory.change(Action.WRITE, key.path(), caller, change -> {
-            Found folder = folder(change, key);
-            change.addContent(folder.space(), draft);
-            return write(change, folder, key, draft, attributes, condition, UUID.randomUUID());
+        return directory.changeFiles(Action.WRITE, List.of(key.path()), caller, change -> {
+            LockedPath target = lock(change, key);
+            change.addContent(target, draft);
+            return write(change, target, key, draft, attributes, condition, UUID.randomUUID());
         });
     }
 
@@ -137,7 +137,7 @@ public final class Keys {
     /** Replaces the tags of a version. */
     public void setTags(ObjectKey key, String versionId, Caller caller, Map<String, String> tags) {
         directory.run(Action.ANNOTATE, key.path(), caller, change -> {
-            KeyHistory history = KeyHistory.of(change.connection(), key, caller, Right.CHANGE);
+            KeyHistory history = KeyHistory.lock(change, key, Right.CHANGE);
             Optional<KeyHistory.Item> found = history.find(Optional.of(versionId));
             int number = requireFile(key, found).number();
             int space = history.bucket().space();
@@ -179,43 +179,43 @@ public final class Keys {
     /** Writes a version whose content is already in the directory. It gets {@code newId} if it needs an id. */
     static KeyVersion write(Change change, ObjectKey key, VersionDraft draft, KeyAttributes attributes,
             Precondition condition, UUID newId) throws SQLException {
-        return write(change, folder(change, key), key, draft, attributes, condition, newId);
+        return write(change, lock(change, key), key, draft, attributes, condition, newId);
     }
 
-    private static KeyVersion write(Change change, Found folder, ObjectKey key, VersionDraft draft,
+    private static KeyVersion write(Change change, LockedPath target, ObjectKey key, VersionDraft draft,
             KeyAttributes attributes, Precondition condition, UUID newId) throws SQLException {
-        Connection connection = change.connection();
         FilePath path = key.path();
-        Bucket bucket = Bucket.of(connection, folder);
-        WrittenVersion written =
-                change.write(folder, path.key(), draft.withDefaults(StatMetadata.stat(draft.metadata())), condition);
+        Bucket bucket = target.state().bucket().orElseThrow();
+        boolean mayDelete = target.found().inherited().has(Right.DELETE) && !change.caller().isGuest();
+        // If the old version cannot be deleted, it keeps the id null.
+        boolean replacesNullVersion = bucket.versioning() == Bucket.Versioning.SUSPENDED && mayDelete;
+        UUID id = bucket.versioning() == Bucket.Versioning.NEVER || replacesNullVersion ? null : newId;
+        S3Columns columns = new S3Columns(Optional.ofNullable(replacesNullVersion ? newId : id), attributes.tags(),
+                attributes.checksum());
+        WrittenVersion written = new FileWrite(change, draft.withDefaults(StatMetadata.stat(draft.metadata())),
+                Optional.of(columns)).to(target, condition);
         if (!attributes.tags().isEmpty()) {
             change.require(Action.ANNOTATE);
         }
         long entry = written.file().entry().orElseThrow();
-        UUID id = bucket.versioning() == Bucket.Versioning.ENABLED ? newId : null;
-        if (bucket.versioning() == Bucket.Versioning.SUSPENDED) {
-            if (folder.inherited().has(Right.DELETE)) {
-                new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change, path);
-            } else {
-                id = newId;  // the old version stays, and keeps the id null
-            }
+        int number = written.version().number();
+        if (replacesNullVersion) {
+            KeyHistory.lock(change, key, Right.DELETE).deleteNullVersion(change, path);
+            Sql.run(change.connection(), REMOVE_ID, bucket.space(), entry, number);
         }
         if (path.key().isEmpty()) {
-            EntryRows.setExplicit(connection, folder.space(), folder.last(), false);
+            EntryRows.setExplicit(change.connection(), bucket.space(),
+                    written.file().entries().get(path.keys().size() - 1), false);
         }
-        int number = written.version().number();
-        boolean isNewVersion = Sql.first(connection, SET_ATTRIBUTES, row -> row.getBoolean(1), id,
-                FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()), folder.space(), entry, number)
-                .orElseThrow();
-        if (attributes.acl().isPublic() || !isNewVersion) {
+        boolean isNextVersion = !written.isNew() && number > target.version().orElseThrow().number();
+        if (attributes.acl().isPublic() || target.hasAcl() && !isNextVersion || target.wasRenamed()) {
             new ObjectAcl(bucket, path, entry, number).set(change, attributes.acl());
         }
         if (!draft.lock().equals(ObjectLock.NONE)) {
             VersionLocks.lockNew(change, bucket, key, entry, written.version());
         }
-        if (isNewVersion && !written.isNew() && folder.inherited().has(Right.DELETE)) {
-            new VersionRetirement(change, bucket, path, entry).afterOverwrite(number - 1);
+        if (isNextVersion && mayDelete) {
+            VersionRetirement.afterOverwrite(change, target);
         }
         change.rows().add(0, FileRows.json(attributes.tags()));
         change.log(Action.WRITE, written.file());
@@ -223,18 +223,16 @@ public final class Keys {
                 attributes);
     }
 
-    /** Returns the folder of a key. Creates missing folders, but not the bucket. */
-    private static Found folder(Change change, ObjectKey key) throws SQLException {
+    /** Locks a key that is about to be written. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
+    private static LockedPath lock(Change change, ObjectKey key) throws SQLException {
         key.requireLength();
-        if (change.caller().isGuest()) {
-            return change.folderOf(key.path());  // a missing bucket has no grants
+        LockedPath target = change.lock(key.path());
+        if (change.caller().isGuest() && !target.found().exists()) {
+            target.found().require(Right.ADD);  // a missing bucket has no grants
+        } else if (!change.caller().isGuest()) {
+            target.state().requireBucket(target.found().mayPut() ? Right.ADD : Right.SEE);
         }
-        Found found = PathLookup.find(change.connection(), key.path().parent(), change.caller());
-        if (found.isVisible() && found.inherited().has(Right.SEE)) {
-            return found;
-        }
-        Bucket.require(change.connection(), found, Right.ADD);
-        return change.folder(found.path());
+        return target;
     }
 
     private static FileVersion requireFile(ObjectKey key, Optional<KeyHistory.Item> item) {

@@ -135,7 +135,7 @@ public final class LifecycleJob implements Job {
     private boolean delete(LifecycleScan scan, Expired expired) {
         try {
             ObjectKey key = new ObjectKey(scan.space(), scan.bucketName(), expired.key());
-            return directory.change(Action.PURGE, key.path(), Caller.LIFECYCLE,
+            return directory.change(Action.DELETE, key.path(), Caller.LIFECYCLE,
                     change -> isInForce(change, scan) && KeyDeletions.expire(change, key, expired));
         } catch (ProblemException e) {
             if (!e.problem().isRefusal()) {

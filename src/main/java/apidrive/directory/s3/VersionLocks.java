@@ -28,8 +28,6 @@ import apidrive.directory.right.Right;
  * FILE_NOT_FOUND, and the errors of {@link Keys}. Thread-safe.
  */
 public final class VersionLocks {
-    private static final String LOCK_FILE =
-            "SELECT FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE";
     private static final String SET = """
             UPDATE directory.version
                SET lock_mode = ?, retain_until = ?::timestamptz, legal_hold = ?::boolean,
@@ -155,16 +153,9 @@ public final class VersionLocks {
     }
 
     private static Target lock(Change change, ObjectKey key, String versionId) throws SQLException {
-        Connection connection = change.connection();
-        KeyHistory history = KeyHistory.of(connection, key, change.caller(), Right.CHANGE);
-        LockRights.requireOwner(connection, key.space(), change.caller());
-        long file = require(history, key, versionId).entry();
-        Sql.rows(connection, LOCK_FILE, row -> row, history.bucket().space(), file);
-        KeyHistory.Item item = require(KeyHistory.of(connection, key, change.caller(), Right.CHANGE), key, versionId);
-        if (item.entry() != file) {
-            return lock(change, key, versionId);  // another transaction replaced the file meanwhile
-        }
-        return target(key, item);
+        KeyHistory history = KeyHistory.lock(change, key, Right.CHANGE);
+        LockRights.requireOwner(change.connection(), key.space(), change.caller());
+        return target(key, require(history, key, versionId));
     }
 
     private static Target target(ObjectKey key, KeyHistory.Item item) {

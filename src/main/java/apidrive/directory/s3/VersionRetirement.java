@@ -11,6 +11,7 @@ import apidrive.directory.Change;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.LockedPath;
 import apidrive.directory.history.History;
 
 /**
@@ -20,17 +21,6 @@ import apidrive.directory.history.History;
  * apply to what was moved there, or a thief could destroy the files of any folder. Nor does it apply to guests.
  */
 record VersionRetirement(Change change, Bucket bucket, FilePath path, long file) {
-    private static final String LEAVES_NO_HISTORY = """
-            SELECT FROM directory.space JOIN directory.entry AS bucket USING (space)
-             WHERE space = ? AND entry = ? AND is_from_s3 AND versioning IS NULL AND NOT s3_history
-               AND (SELECT s3_id IS NULL FROM directory.version
-                     WHERE space = bucket.space AND entry = ? AND version = ?)
-               AND (WITH RECURSIVE above (parent, moved_at) AS (
-                        SELECT ?::bigint, NULL::timestamptz
-                         UNION ALL
-                        SELECT next.* FROM above, LATERAL (
-                            SELECT parent, moved_at FROM directory.entry WHERE entry = above.parent OFFSET 0) AS next)
-                    SELECT count(moved_at) = 0 FROM above)""";
     /** If the file is restored, another version or marker may have the id null by then. */
     private static final String GIVE_ID = """
             UPDATE directory.version SET s3_id = gen_random_uuid()
@@ -48,20 +38,23 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
               FROM directory.space, (SELECT ?::timestamptz) AS given (now)
              WHERE space.space = trash.space AND trash.space = ? AND entry = ?""";
 
-    /** Applies the exception to a version that a write has just replaced. */
-    void afterOverwrite(int number) throws SQLException {
-        if (leavesNoHistory(number)) {
-            change.deleteVersion(bucket.space(), file, number);
+    /** Applies the exception to the version that a write has just replaced. {@code file} is from before the write. */
+    static void afterOverwrite(Change change, LockedPath file) throws SQLException {
+        if (leavesNoHistory(change, file)) {
+            change.deleteHistory(file.found().space(), file.found().last(), file.version().orElseThrow().number());
         }
     }
 
-    /** Deletes the key of a file that is not in the trash, given the number of its current version. */
-    void deleteFile(int number) throws SQLException {
-        if (!leavesNoHistory(number)) {
-            change.moveToTrash(change.target(path));
-        } else if (change.deleteVersion(bucket.space(), file, number)) {
-            change.moveToTrash(change.target(path));
-            History.markPartial(change.connection(), bucket.space(), file, file);
+    /** Deletes the key of a file that is not in the trash. */
+    static void deleteFile(Change change, LockedPath file) throws SQLException {
+        Change.Target target = change.target(file);
+        if (!leavesNoHistory(change, file)) {
+            change.moveToTrash(target);
+        } else if (!file.hasOlderVersions()) {
+            change.delete(file);
+        } else if (change.deleteVersion(target.space(), target.entry(), target.current().orElseThrow().number())) {
+            change.moveToTrash(change.target(file.path()));
+            History.markPartial(change.connection(), target.space(), target.entry(), target.entry());
         }
     }
 
@@ -75,7 +68,7 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
             Sql.run(connection, GIVE_ID, space, file, number);
         }
         if (other.isEmpty() && !isInTrash) {
-            deleteFile(number);
+            deleteFile(change, change.lock(path));
             return;
         }
         change.addUsed(-version.object().size());
@@ -90,8 +83,8 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
         }
     }
 
-    private boolean leavesNoHistory(int number) throws SQLException {
-        return !change.caller().isGuest() && Sql.first(change.connection(), LEAVES_NO_HISTORY, row -> true,
-                bucket.space(), bucket.entry(), file, number, file).isPresent();
+    private static boolean leavesNoHistory(Change change, LockedPath file) {
+        return file.leavesNoHistory() && !change.caller().isGuest()
+                && file.state().current().orElseThrow().s3().id().isEmpty();
     }
 }

@@ -204,7 +204,7 @@ public final class Shares {
                 FilePath path = share.get().path();
                 EntryPath shared = new EntryPath(space, path, PathLookup.find(connection, path, caller).entries());
                 ChangeTable.add(connection, caller, directory.now(),
-                        List.of(Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share.get()))));
+                        Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share.get())));
             }
             return Sql.first(connection, BY_ID, row -> true, id).isPresent();
         });

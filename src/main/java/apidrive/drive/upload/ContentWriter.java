@@ -4,14 +4,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.io.SequenceInputStream;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.HashingStream;
 import apidrive.directory.FilePath;
@@ -20,6 +21,7 @@ import apidrive.directory.SpaceSettings;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.CredentialLimit;
 import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
@@ -54,7 +56,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
     <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
-        long room = destination.room().getAsLong();
+        long room = isCheckedEarly(destination, upload.length()) ? destination.room().getAsLong() : Long.MAX_VALUE;
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         admitPin(destination.space());
@@ -75,7 +77,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             }
             bytes = isWhole ? new ByteArrayInputStream(first) : prepend(first, bytes);
         }
-        SpaceSettings settings = services.directory().settings(destination.space());
+        SpaceSettings settings = settings(destination);
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         Owner space = Owner.ofSpace(destination.space());
         try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room,
@@ -83,6 +85,25 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             return services.writer().writeEncrypted(reserved.count(bytes), hasher, encoding,
                     upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
                     committer(destination, upload, () -> Optional.of(new PrivateContent(encoding, hasher.md5()))));
+        }
+    }
+
+    /**
+     * For one chunk, asking the directory twice would cost more than it can save. But a refused upload counts as
+     * deleted bytes of its caller's owner, which a stranger, a link or a read-only credential must not cause.
+     */
+    private boolean isCheckedEarly(Destination<?> destination, long length) {
+        boolean isWriter = caller.account().isPresent() && !caller.isGuest() && !caller.isLink()
+                && caller.limit().access() != CredentialLimit.Access.READ;
+        return length < 0 || length > Chunk.MAX_BYTES || !FilePath.isPublic(destination.space()) && !isWriter;
+    }
+
+    private SpaceSettings settings(Destination<?> destination) {
+        try {
+            return services.directory().settings(destination.space());
+        } catch (ProblemException unknownSpace) {
+            destination.room().getAsLong();  // refuses as in another person's space, which reveals no names
+            throw unknownSpace;
         }
     }
 

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
@@ -63,6 +64,19 @@ class UnconfirmedReadsTest {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
         read();
         tracked.run(connection -> old.endedReads().confirm(old.started()));
+        primary = next;
+
+        assertThatThrownBy(reads::confirm).matches(Problem.DIRECTORY_UNAVAILABLE::matches);
+    }
+
+    @Test
+    void what_another_thread_reads_for_a_request_must_be_confirmed_too() {
+        UnconfirmedReads reads = UnconfirmedReads.track(tracked);
+        CompletableFuture.runAsync(() -> {
+            try (UnconfirmedReads.Others others = UnconfirmedReads.forOthers()) {
+                tracked.run(connection -> others.add(reads));
+            }
+        }).join();
         primary = next;
 
         assertThatThrownBy(reads::confirm).matches(Problem.DIRECTORY_UNAVAILABLE::matches);

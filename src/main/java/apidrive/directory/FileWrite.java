@@ -1,0 +1,138 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+import apidrive.common.name.FileName;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.history.Quota;
+import apidrive.directory.log.EntryPath;
+import apidrive.directory.log.Event;
+import apidrive.directory.move.Renames;
+import apidrive.directory.right.Right;
+
+/**
+ * Writes one version of a file as a part of a change, by the rules that all protocols share. The content of the draft
+ * must be in the directory, or have been {@linkplain Change#addContent added}.
+ */
+public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s3) {
+    private static final int MAX_NUMBERED = 20;  // tries "(2)" to "(20)", then a random number
+
+    /** A write through any protocol but S3. */
+    public FileWrite(Change change, VersionDraft draft) {
+        this(change, draft, Optional.empty());
+    }
+
+    /**
+     * Writes a new file with the folders that are missing, or a new version of one that exists. If the name belongs to
+     * a file that the caller may not see, writes a new file with a number in its name. A file that the caller has
+     * {@linkplain Renames just renamed} gets its name back. Throws FORBIDDEN, FILE_LOCKED, and what {@code condition}
+     * throws.
+     */
+    public WrittenVersion to(LockedPath target, Precondition condition) throws SQLException {
+        Found file = target.found();
+        change.requireNames(file.path());
+        if (file.isVisible() || file.exists() && file.mayPut()) {
+            condition.require(target.version());
+            file.require(file.rightToWrite());
+            change.requireUnlocked(target, file.path());
+            return new WrittenVersion(replace(target, file.last(), target.version().orElseThrow()), false,
+                    EntryPath.of(file));
+        }
+        if (file.exists()) {
+            return to(change.lock(freeName(EntryPath.of(file))), condition);
+        }
+        file.require(Right.ADD);
+        condition.require(Optional.empty());
+        Optional<WrittenVersion> saved = target.wasRenamed() ? save(target) : Optional.empty();
+        return saved.isPresent() ? saved.get() : create(target);
+    }
+
+    /** Writes a new file at a path that is free, with the folders that are missing. Checks no rights. */
+    public WrittenVersion create(LockedPath target) throws SQLException {
+        EntryPath file = change.createEntries(target);
+        FileVersion version = draft.version(1, change.now());
+        change.write(new PendingRows(file.space()).insert(row(file.path(), file.entry().orElseThrow(), version)));
+        change.addUsed(version.object().size());
+        return new WrittenVersion(version, true, file);
+    }
+
+    /**
+     * Gives a file that the caller has just renamed its name back, and a new version; empty if there is none. A new
+     * file with the old bytes takes the backup's name, and the WebDAV properties, which follow a move (RFC 4918
+     * §9.9.1).
+     */
+    private Optional<WrittenVersion> save(LockedPath target) throws SQLException {
+        Connection connection = change.connection();
+        String key = target.path().key();
+        Found folder = PathLookup.find(connection, target.path().parent(), change.caller());
+        Optional<Renames.Holder> renamed = !folder.exists() ? Optional.empty()
+                : Renames.lockHolder(connection, change.caller(), change.now(), folder, key)
+                        .filter(Renames.Holder::isRenamed);
+        if (renamed.isEmpty()) {
+            return Optional.empty();
+        }
+        change.requireUnlocked(target, folder.path());
+        long file = renamed.get().row().entry();
+        FileVersion old = change.current(folder.space(), renamed.get().row(), key).orElseThrow();
+        change.move(file, folder, key);
+        EntryPath document = EntryPath.of(folder, key, file);
+        if (renamed.get().backupKey().isPresent()) {
+            String backupKey = renamed.get().backupKey().get();
+            EntryPath backup = new FileWrite(change, VersionDraft.of(old))
+                    .create(change.lock(folder.path().child(backupKey))).file();
+            EntryRows.moveProperties(connection, folder.space(), file, backup.entry().orElseThrow());
+            change.log(List.of(Event.of(Action.MOVE, document).from(EntryPath.of(folder, backupKey, file)),
+                    Event.of(Action.COPY, backup).from(document)));
+        } else {
+            Renames.takeBack(connection, folder.space(), file);
+            change.addUsed(Quota.usedBy(connection, folder.space(), file));
+        }
+        return Optional.of(new WrittenVersion(replace(target, file, old), true, document));
+    }
+
+    /**
+     * Where the old version would become history, a repetition makes no new one. The version takes the new content,
+     * because a client may upload a file again to repair it, and S3 clients check the ETag of their parts.
+     */
+    private FileVersion replace(LockedPath target, long file, FileVersion old) throws SQLException {
+        int space = target.found().space();
+        boolean isRetiring = target.state().makesHistory();
+        boolean isRewrite = isRetiring && draft.repeats(old);
+        FileVersion version = draft.withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
+                .version(old.number() + (isRewrite ? 0 : 1), change.now());
+        VersionRows.NewVersion row = row(target.path(), file, version);
+        if (isRewrite) {
+            change.write(new PendingRows(space).rewrite(row, old.content()));
+            return version;
+        }
+        change.write(new PendingRows(space).replace(row, isRetiring));
+        change.addUsed(version.object().size() - (isRetiring ? old.object().size() : 0));
+        if (target.path().isPublic()) {
+            change.count(FileRows.deleteOld(change.connection(), space, file, change.releaseAt()));
+        }
+        return version;
+    }
+
+    private VersionRows.NewVersion row(FilePath path, long file, FileVersion version) {
+        change.rows().addVersion(version);
+        return new VersionRows.NewVersion(file, version, s3, change.caller().account(),
+                change.caller().ownerId(path));
+    }
+
+    private FilePath freeName(EntryPath taken) throws SQLException {
+        FilePath path = taken.path();
+        long folder = taken.entries().get(path.keys().size() - 1);
+        for (int number = 2; number <= MAX_NUMBERED; number++) {
+            String numbered = FileName.numbered(path.key(), number);
+            if (EntryRows.find(change.connection(), taken.space(), folder, numbered).isEmpty()) {
+                return path.parent().child(numbered);
+            }
+        }
+        int random = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+        return path.parent().child(FileName.numbered(path.key(), random));
+    }
+}
