@@ -95,8 +95,8 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
             public void send(MetaData.Request head, MetaData.Response response, boolean isLast, ByteBuffer content,
                     Callback callback) {
                 Request request = response == null ? null : getHttpChannel().getRequest();
-                if (request != null && request.getAttribute(SlowClientFilter.REACHED) == null) {
-                    getGenerator().setPersistent(false);
+                if (request != null && (hasWriteFailed || request.getAttribute(SlowClientFilter.REACHED) == null)) {
+                    getGenerator().setPersistent(false);  // after a failed write, no further request is accepted
                 }
                 super.send(head, response, isLast, content, new Callback.Nested(callback) {
                     @Override
