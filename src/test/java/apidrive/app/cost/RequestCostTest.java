@@ -110,7 +110,9 @@ class RequestCostTest {
 
     private static Attempt measure(String name, int kib) {
         int size = kib * 1024;
-        Recording recording = Recording.of(requests.prepare(name, size));
+        Runnable request = requests.prepare(name, size);
+        requests.useCredentials();
+        Recording recording = Recording.of(request);
         List<Transaction> counted = recording.transactions().stream()
                 .filter(transaction -> kib < CHUNK_KIB || transaction.usesDirectory()).toList();
         Cost cost = new Cost(counted.stream().mapToLong(Transaction::statements).sum(),

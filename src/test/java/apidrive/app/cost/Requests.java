@@ -8,6 +8,7 @@ import static apidrive.testing.TestFiles.FILES;
 
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
@@ -65,6 +66,12 @@ final class Requests implements AutoCloseable {
                 yield forStoredFile(name, key, body);
             }
         };
+    }
+
+    /** A node reuses a credential for one second. On a slow machine, that can pass while a request is prepared. */
+    void useCredentials() {
+        Stream.of(filesWithQuota, files, dav).forEach(client -> client.head(FOLDER + "first").is(200));
+        s3.headObject(request -> request.bucket(bucket).key(FOLDER + "first"));
     }
 
     @Override
