@@ -391,8 +391,9 @@ public final class Change {
         if (!locked.found().isVisible()) {
             throw PathLookup.notFound(locked.path());
         }
-        for (Lock ended : requireRemovable(locked)) {
-            LockRows.delete(connection(), locked.found().space(), List.of(ended));
+        List<Lock> ended = requireRemovable(locked);
+        if (!ended.isEmpty()) {  // otherwise the change needs no connection
+            LockRows.delete(connection(), locked.found().space(), ended);
         }
         rows.addDeletion(locked.path());
         return new Target(locked);

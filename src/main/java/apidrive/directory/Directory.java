@@ -26,8 +26,6 @@ import apidrive.directory.PathLookup.Request;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
 import apidrive.directory.log.EntryPath;
-import apidrive.directory.log.Event;
-import apidrive.directory.move.Renames;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -275,71 +273,8 @@ public final class Directory {
      */
     public FilePath move(FilePath from, FilePath to, Caller caller, Precondition condition, boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return change(Action.MOVE, from, caller, change -> move(change, from, newPath, condition, isOverwrite));
-    }
-
-    /** Moves a file or folder as a part of a change. */
-    public static FilePath move(Change change, FilePath from, FilePath newPath, Precondition condition,
-            boolean isOverwrite) throws SQLException {
-        Change.Target source = change.target(from);
-        Found folder = change.destinationFolder(newPath);
-        condition.require(source.current());
-        source.require(Right.CHANGE);
-        if (source.folder() != folder.last()) {
-            source.require(Right.READ, Right.DELETE);
-        }
-        if (from.isFolder() && !source.locked().found().inherited().has(Right.CHANGE)) {
-            FolderRows.requireRights(change.connection(), source, change.caller());
-        }
-        if (folder.entries().contains(source.entry())) {
-            throw MALFORMED.because("a folder cannot be moved into itself");
-        }
-        Optional<Renames.Holder> holder = Renames
-                .lockHolder(change.connection(), change.caller(), change.now(), folder, newPath.key())
-                .filter(found -> !found.isRenamed() || canBecomeVersion(source, found));
-        if (holder.isEmpty()) {
-            if (source.folder() != folder.last()) {
-                folder.require(Right.ADD);
-            }
-            change.requireUnlocked(folder.space(), folder.path());
-            FolderRows.requirePathsFit(change.connection(), source.space(), source.entry(), from, newPath);
-            change.move(source.entry(), folder, newPath.key());
-        } else if (holder.get().row().entry() == source.entry()) {
-            return newPath;
-        } else {
-            requireOverwrite(newPath, isOverwrite || holder.get().isRenamed());
-            moveOntoFile(change, source, folder, newPath.key(), holder.get());
-        }
-        if (source.folder() == folder.last() && !from.isFolder() && !from.isPublic()) {
-            Renames.record(change.connection(), change.caller(), change.now(), source.space(), source.entry());
-        }
-        long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
-        change.log(Event.of(Action.MOVE, EntryPath.of(folder, newPath.key(), moved)).from(source.entryPath()));
-        return newPath;
-    }
-
-    /** Whether moving a file to the old name of a renamed one is a save. Renaming a file back is none. */
-    private static boolean canBecomeVersion(Change.Target source, Renames.Holder renamed) {
-        return renamed.row().entry() != source.entry() && source.rights().has(Right.READ)
-                && source.rights().has(Right.DELETE);
-    }
-
-    /** Makes a file a new version of another. The source's past stays in the trash; a new public file has none. */
-    private static void moveOntoFile(Change change, Change.Target source, Found folder, String key,
-            Renames.Holder holder) throws SQLException {
-        source.require(Right.READ, Right.DELETE);
-        FileVersion moved = source.current().orElseThrow();
-        FileVersion old = change.current(folder.space(), holder.row(), key).orElseThrow();
-        new FileWrite(change, VersionDraft.of(moved).orMediaTypeOf(old))
-                .to(change.lock(folder.path().child(key)), Precondition.NONE);
-        if (holder.isRenamed()) {
-            EntryRows.moveProperties(change.connection(), source.space(), source.entry(), holder.row().entry());
-        }
-        if (source.path().isPublic() && moved.number() == 1) {
-            change.delete(source.locked());
-        } else {
-            change.leaveInTrash(source);
-        }
+        return change(Action.MOVE, from, caller,
+                change -> MoveOrCopy.move(change, from, newPath, condition, isOverwrite));
     }
 
     /**
@@ -355,32 +290,7 @@ public final class Directory {
             boolean isOverwrite) {
         FilePath newPath = destination(from, to);
         return change(Action.COPY, from, caller,
-                change -> copy(change, from, version, newPath, condition, isOverwrite));
-    }
-
-    /** Copies a file or folder as a part of a change. */
-    public static FilePath copy(Change change, FilePath from, Optional<Integer> version, FilePath newPath,
-            Precondition condition, boolean isOverwrite) throws SQLException {
-        Found source = FileLookup.requireRead(change.connection(), from, change.caller());
-        Found folder = change.destinationFolder(newPath);
-        EntryPath copy;
-        if (from.isFolder()) {
-            folder.require(Right.ADD);
-            long entry = FolderRows.copy(change, source, folder, newPath, change.caller());
-            copy = EntryPath.of(folder, newPath.key(), entry);
-        } else {
-            FileVersion current = FileLookup.current(change.connection(), source);  // once: the source is not locked
-            condition.require(Optional.of(current));
-            FileVersion copied = version.isEmpty() ? current
-                    : FileLookup.version(change.connection(), source, version, change.caller());
-            copy = new FileWrite(change, VersionDraft.of(copied)).to(change.lock(newPath), existing -> {
-                if (existing.isPresent()) {
-                    requireOverwrite(newPath, isOverwrite);
-                }
-            }).file();
-        }
-        change.log(Event.of(Action.COPY, copy).from(EntryPath.of(source)));
-        return newPath;
+                change -> MoveOrCopy.copy(change, from, version, newPath, condition, isOverwrite));
     }
 
     public Instant now() {
@@ -522,12 +432,6 @@ public final class Directory {
     private static void requireFile(FilePath path) {
         if (path.isFolder()) {
             throw MALFORMED.because("the path of a file does not end in a slash");
-        }
-    }
-
-    private static void requireOverwrite(FilePath path, boolean isOverwrite) {
-        if (!isOverwrite || path.isFolder()) {
-            throw Change.exists(path);
         }
     }
 

@@ -48,7 +48,7 @@ public final class FileLookup {
      * Returns a version of a file; the current one if {@code number} is empty. Throws FILE_NOT_FOUND if the file does
      * not have this version, or if it is not in the caller's {@link VisibleHistory}.
      */
-    static FileVersion version(Connection connection, Found file, Optional<Integer> number, Caller caller)
+    public static FileVersion version(Connection connection, Found file, Optional<Integer> number, Caller caller)
             throws SQLException {
         if (number.isEmpty()) {
             return current(connection, file);

@@ -145,7 +145,8 @@ public final class PathLookup {
      * Returns the path of the entry with this number, which is {@code within} or below it. Throws FILE_NOT_FOUND,
      * also if it is in the trash or the caller may not see it.
      */
-    static FilePath pathOf(Connection connection, FilePath within, long id, Caller caller) throws SQLException {
+    public static FilePath pathOf(Connection connection, FilePath within, long id, Caller caller)
+            throws SQLException {
         Optional<FilePath> path = Sql.first(connection, PATH, row -> FilePath.parse(within.space(), row.getString(1)),
                 within.space(), id).filter(within::contains);
         if (path.isEmpty() || !find(connection, path.get(), caller).isVisible()) {

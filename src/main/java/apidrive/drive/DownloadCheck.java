@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.FilePath;
-import apidrive.directory.Listing;
+import apidrive.directory.listing.Listing;
 import apidrive.directory.right.Caller;
 
 /**

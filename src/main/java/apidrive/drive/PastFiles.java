@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 import apidrive.common.sql.Page;
-import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
-import apidrive.directory.Listing;
+import apidrive.directory.listing.Entry;
+import apidrive.directory.listing.Listing;
 import apidrive.directory.rewind.Chart;
 import apidrive.directory.rewind.Preview;
 import apidrive.directory.rewind.Rewind;

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.ZipException;
 
-import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.listing.Entry;
 import apidrive.object.read.RangeReader;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;

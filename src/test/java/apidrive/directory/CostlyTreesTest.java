@@ -19,6 +19,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.listing.Search;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.KeyListing;

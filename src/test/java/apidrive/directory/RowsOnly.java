@@ -24,6 +24,7 @@ import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.listing.Listing;
 import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;

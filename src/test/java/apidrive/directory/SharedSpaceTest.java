@@ -238,7 +238,7 @@ class SharedSpaceTest {
 
         long rows = directory.change(Action.COPY, path("a/"), EVE, change -> {
             for (int i = 0; i < 9; i++) {
-                Directory.copy(change, path("a/"), Optional.empty(), path("a/" + i + "/"), Precondition.NONE, false);
+                MoveOrCopy.copy(change, path("a/"), Optional.empty(), path("a/" + i + "/"), Precondition.NONE, false);
             }
             return Sql.first(change.connection(), fetched, row -> row.getLong(1)).orElseThrow();
         });

@@ -7,11 +7,11 @@ import java.util.function.Function;
 
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
-import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
+import apidrive.directory.listing.Entry;
 import apidrive.directory.log.LoggedChange;
 import apidrive.http.MetadataHeaders;
 

@@ -6,7 +6,7 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.Search;
+import apidrive.directory.listing.Search;
 import apidrive.directory.right.Caller;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

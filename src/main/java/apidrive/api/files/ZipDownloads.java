@@ -14,7 +14,7 @@ import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
-import apidrive.directory.Listing;
+import apidrive.directory.listing.Listing;
 import apidrive.directory.right.Right;
 import apidrive.drive.Drive;
 import apidrive.drive.ZipArchive;

@@ -16,7 +16,7 @@ import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.name.BucketName;
 import apidrive.common.sql.Page;
-import apidrive.directory.Entry;
+import apidrive.directory.listing.Entry;
 import apidrive.directory.s3.Multipart;
 import apidrive.http.Answer;
 

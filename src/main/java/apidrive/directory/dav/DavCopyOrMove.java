@@ -12,6 +12,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
+import apidrive.directory.MoveOrCopy;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -53,7 +54,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
             if (isNewVersion()) {
                 DeadProperties.copy(change, from, to);
             }
-            Directory.move(change, from, to, condition, isNewVersion());
+            MoveOrCopy.move(change, from, to, condition, isNewVersion());
         });
     }
 
@@ -71,7 +72,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
     /** Copies within a space. */
     public void copy() {
         replace(change -> {
-            Directory.copy(change, from, Optional.empty(), to, condition, isNewVersion());
+            MoveOrCopy.copy(change, from, Optional.empty(), to, condition, isNewVersion());
             DeadProperties.copy(change, from, to);
         });
     }

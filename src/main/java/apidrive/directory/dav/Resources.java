@@ -30,7 +30,7 @@ import apidrive.directory.right.Right;
 
 /** Reads files and folders together with their WebDAV properties and locks. Thread-safe. */
 public final class Resources {
-    /** LATERAL with LIMIT is explained in {@link apidrive.directory.FolderWalk}. */
+    /** LATERAL with LIMIT is explained in {@link apidrive.directory.listing.FolderWalk}. */
     private static final String CHILDREN = """
             SELECT page.key, page.created_at,
                    COALESCE((SELECT properties::text FROM directory.dead_properties

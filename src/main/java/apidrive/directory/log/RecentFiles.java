@@ -14,12 +14,12 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
-import apidrive.directory.Entry;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.listing.Entry;
 import apidrive.directory.right.Caller;
 
 /** Finds the files that changed last in a caller's own space, its groups and its received shares. Thread-safe. */

@@ -14,15 +14,15 @@ import java.util.Optional;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
-import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
-import apidrive.directory.FolderWalk;
-import apidrive.directory.Listing;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.Places;
+import apidrive.directory.listing.Entry;
+import apidrive.directory.listing.FolderWalk;
+import apidrive.directory.listing.Listing;
 import apidrive.directory.right.Caller;
 
 /** A private space at one moment. Paths are those of that moment. The calling method owns the transaction. */

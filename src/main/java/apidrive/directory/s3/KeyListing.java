@@ -11,7 +11,7 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Bucket;
-import apidrive.directory.Entry;
+import apidrive.directory.listing.Entry;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 

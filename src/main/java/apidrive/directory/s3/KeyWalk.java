@@ -17,8 +17,8 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
-import apidrive.directory.Entry;
 import apidrive.directory.EntryRows;
+import apidrive.directory.listing.Entry;
 
 /**
  * Finds the keys and common prefixes for a page of an S3 listing. The calling method owns the transaction.

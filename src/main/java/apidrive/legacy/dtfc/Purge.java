@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Page;
-import apidrive.directory.Entry;
+import apidrive.directory.listing.Entry;
 import apidrive.directory.right.Caller;
 
 /**

@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageLimit;
-import apidrive.directory.Entry;
-import apidrive.directory.Listing;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.history.HistoryJob;
+import apidrive.directory.listing.Entry;
+import apidrive.directory.listing.Listing;
 
 /** Looks back at the space of Ada. A file is described by its size, because files of equal size have equal bytes. */
 abstract class RewindFixture extends RowsOnly {

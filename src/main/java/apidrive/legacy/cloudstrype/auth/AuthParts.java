@@ -1,11 +1,11 @@
 package apidrive.legacy.cloudstrype.auth;
 
-import apidrive.directory.Listing;
 import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.listing.Listing;
 import apidrive.http.auth.Authenticator;
 
 /** The parts of a node that the routes of this package use. */

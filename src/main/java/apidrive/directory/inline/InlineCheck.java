@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.inline;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
@@ -10,6 +10,7 @@ import apidrive.common.fsck.Check;
 import apidrive.common.fsck.Finding;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.Contents;
 
 /** Checks that the bytes of inline contents match their hashes. PostgreSQL hashes them, so they are not sent. */
 public record InlineCheck(Database directory) implements Check {

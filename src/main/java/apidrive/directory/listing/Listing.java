@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.listing;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,7 +11,16 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.directory.FileLookup;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
+import apidrive.directory.FileVersion;
+import apidrive.directory.PartSizes;
+import apidrive.directory.PathDetails;
+import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathState;
+import apidrive.directory.VisibleHistory;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;

@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.inline;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.listing;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,6 +12,9 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
 import apidrive.directory.history.Places;
 import apidrive.directory.log.FolderTotal;
 

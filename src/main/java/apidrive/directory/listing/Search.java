@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.listing;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
@@ -26,6 +26,9 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
+import apidrive.directory.PathLookup;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;

@@ -1,9 +1,11 @@
-package apidrive.directory;
+package apidrive.directory.listing;
 
 import java.time.Instant;
 import java.util.Optional;
 
 import apidrive.common.sql.PageLimit;
+import apidrive.directory.FileRows;
+import apidrive.directory.FileVersion;
 import apidrive.directory.log.FolderTotal;
 
 /**
