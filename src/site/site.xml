@@ -67,6 +67,7 @@
       <item name="How it works" href="how-it-works.html"/>
       <item name="Glossary" href="glossary.html"/>
       <item name="Development" href="development.html"/>
+      <item name="Comparing with other S3 servers" href="race.html"/>
     </menu>
   </body>
 </site>

@@ -49,13 +49,16 @@ public final class Profiler {
      * Runs a turn and writes the flame graph {@code NAME.html}, the sampled stacks {@code NAME.collapsed} and the
      * statements {@code NAME.md}. If the contender starts a program, its graph is {@code NAME-program.html}.
      *
-     * @param superuser a connection to a server on which {@link Databases#countStatements} has been called
+     * @param superusers connections to servers on which {@link Databases#countStatements} has been called
      */
-    public void run(Contender contender, Duration time, Connection superuser, long... postmasters) throws Exception {
+    public void run(Contender contender, Duration time, List<Connection> superusers, long... postmasters)
+            throws Exception {
         String name = contender.name().replaceAll("[^\\w.-]+", "-");
         List<Long> processes = contender.servers().stream().filter(Server::isJava).map(Server::pid).toList();
-        try (Statement statement = superuser.createStatement()) {
-            statement.execute("SELECT pg_stat_statements_reset()");
+        for (Connection superuser : superusers) {
+            try (Statement statement = superuser.createStatement()) {
+                statement.execute("SELECT pg_stat_statements_reset()");
+            }
         }
         contender.setJvmOptions(
                 List.of("-agentpath:" + library + "=" + START + ",file=" + folder.resolve(name + "-program.html")));
@@ -69,11 +72,17 @@ public final class Profiler {
             sendCommand(processes.get(i), "dump,collapsed,file=" + stacks + ".collapsed");
             sendCommand(processes.get(i), "stop,file=" + stacks + ".html");
         }
-        Files.writeString(folder.resolve(name + ".md"), report(contender, turn, superuser));
+        StringBuilder report = new StringBuilder(Markdown.format(
+                "%s: %.0f/s while profiled; ms, rows, buffers and WAL are per call%n", contender.name(),
+                turn.perSecond()));
+        for (Connection superuser : superusers) {
+            report.append('\n').append(statements(turn, superuser));
+        }
+        Files.writeString(folder.resolve(name + ".md"), report);
         System.err.printf("profiled: %s: %.0f/s%n", contender.name(), turn.perSecond());
     }
 
-    private String report(Contender contender, Turn turn, Connection superuser) throws SQLException {
+    private static Markdown statements(Turn turn, Connection superuser) throws SQLException {
         Markdown table = new Markdown("calls per chunk or file", "ms to plan", "ms to run", "rows", "buffers",
                 "WAL KiB", "statement");
         try (Statement statement = superuser.createStatement(); ResultSet row = statement.executeQuery(STATEMENTS)) {
@@ -85,8 +94,7 @@ public final class Profiler {
                         "`" + row.getString(7).replace("|", "\\|") + "`");
             }
         }
-        return Markdown.format("%s: %.0f/s while profiled; ms, rows, buffers and WAL are per call%n%n%s",
-                contender.name(), turn.perSecond(), table);
+        return table;
     }
 
     private void sendCommand(long process, String command) throws Exception {

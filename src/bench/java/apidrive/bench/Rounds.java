@@ -58,7 +58,7 @@ final class Rounds {
             for (Entry entry : entries) {
                 prepareTurn();
                 try (Connection superuser = testbed.databases().superuser(EmbeddedDatabase.NAME)) {
-                    profiler.run(entry.contender(), plan.turn(), superuser, testbed.databases().pid());
+                    profiler.run(entry.contender(), plan.turn(), List.of(superuser), testbed.databases().pid());
                 }
             }
         }

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.app.postgres.Passwords;
 import apidrive.bench.Databases;
 import apidrive.bench.HttpConnection;
@@ -48,7 +49,9 @@ class ApiDrive extends Entrant {
     @Override
     void start() throws Exception {
         if (options.profile != null) {
-            new Databases(postgresFolder()).countStatements().close();
+            for (Path server : postgresFolders()) {
+                new Databases(server).countStatements().close();
+            }
         }
         int port = Ports.next();
         int s3Port = Ports.next();
@@ -69,7 +72,8 @@ class ApiDrive extends Entrant {
         if (options.nodes > 1) {
             retry(() -> requireAllActive(port));
         }
-        accounts = new NodeAccounts(port, s3Port, lastWordOf(first, "admin-link", "--as-token"));
+        // On a busy machine, the command may not reach the database in time.
+        retry(() -> accounts = new NodeAccounts(port, s3Port, lastWordOf(first, "admin-link", "--as-token")));
     }
 
     /** Returns the settings that name the first node's database; none for the embedded one. */
@@ -99,17 +103,26 @@ class ApiDrive extends Entrant {
         return Longs.toArray(ids);
     }
 
-    /** Connects to the first node's database as superuser. */
-    final Connection superuser() throws IOException, SQLException {
+    /** Connects as superuser to the running PostgreSQL in this folder. */
+    static Connection superuser(Path server) throws IOException, SQLException {
         Properties passwords = new Properties();
-        passwords.load(new StringReader(Files.readString(postgresFolder().resolve("database.passwords"))));
-        String url = EmbeddedDatabase.ofRunningNode(postgresFolder()).orElseThrow().jdbcUrl();
+        passwords.load(new StringReader(Files.readString(server.resolve("database.passwords"))));
+        String url = EmbeddedDatabase.ofRunningNode(server).orElseThrow().jdbcUrl();
         return DriverManager.getConnection(url, Passwords.SUPERUSER, passwords.getProperty(Passwords.SUPERUSER));
     }
 
-    /** Returns the folder of the first node's PostgreSQL. */
+    /** Returns the folder of the PostgreSQL that has the first node's chunks. */
     Path postgresFolder() {
         return data(0);
+    }
+
+    /** Returns the folder of the PostgreSQL that has the directory. */
+    Path directoryFolder() {
+        return EmbeddedDirectory.folder(data(0));
+    }
+
+    final List<Path> postgresFolders() {
+        return Stream.of(directoryFolder(), postgresFolder()).distinct().toList();
     }
 
     private Path data(int node) {

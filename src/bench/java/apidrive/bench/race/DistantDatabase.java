@@ -39,6 +39,11 @@ final class DistantDatabase extends ApiDrive {
     }
 
     @Override
+    Path directoryFolder() {
+        return postgresFolder();
+    }
+
+    @Override
     boolean supports(Workload workload) {
         return WORKLOADS.matcher(workload.name()).matches();
     }

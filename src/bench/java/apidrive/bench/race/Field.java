@@ -22,6 +22,10 @@ final class Field implements AutoCloseable {
         this.options = options;
         folder = Files.createTempDirectory("apidrive-race-");
         Path war = options.wars.get(0);
+        if (!options.files.isEmpty()) {
+            options.files.forEach(files -> entrants.add(new NodeWithFiles(files, folder, war, options)));
+            return;
+        }
         if (options.wants(Kind.APIDRIVE)) {
             for (Path each : options.wars) {
                 String name = entrants.isEmpty() ? ApiDrive.NAME : "WAR " + (entrants.size() + 1);

@@ -52,7 +52,7 @@ final class PostgresAlone extends Load {
 
     @Override
     public void prepare() throws Exception {
-        try (Connection connection = node.superuser(); Statement statement = connection.createStatement()) {
+        try (Connection connection = connect(); Statement statement = connection.createStatement()) {
             statement.execute(CREATE);
         }
         if (!writes) {
@@ -67,12 +67,16 @@ final class PostgresAlone extends Load {
         return new Session();
     }
 
+    private Connection connect() throws IOException, SQLException {
+        return ApiDrive.superuser(node.postgresFolder());
+    }
+
     private final class Session implements Worker {
         private final List<Connection> connections = new ArrayList<>();
 
         Session() throws IOException, SQLException {
             while (connections.size() < WRITERS) {
-                connections.add(node.superuser());
+                connections.add(connect());
             }
         }
 

@@ -1,7 +1,9 @@
 package apidrive.bench.race;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -42,7 +44,8 @@ public final class Race implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        List<Workload> all = options.nodes > 1 ? Workloads.ofNetwork() : Workloads.ofOneNode(options.tree);
+        List<Workload> all = !options.files.isEmpty() ? Workloads.ofManyFiles()
+                : options.nodes > 1 ? Workloads.ofNetwork() : Workloads.ofOneNode(options.tree);
         if (options.list) {
             all.forEach(workload -> System.out.println(workload.name()));
             System.out.println(Flushes.NAME);
@@ -121,7 +124,9 @@ public final class Race implements Callable<Integer> {
                 System.out.println(results.ratioTable());
             }
             System.out.println(results.cpuTable());
-            System.out.println(Targets.table(options.nodes > 1 ? Targets.NETWORK : Targets.ONE_NODE, results));
+            if (options.files.isEmpty()) {
+                System.out.println(Targets.table(options.nodes > 1 ? Targets.NETWORK : Targets.ONE_NODE, results));
+            }
         }
         Map<String, String> flushes = new HashMap<>();
         if (options.wants(Flushes.NAME)) {
@@ -137,8 +142,13 @@ public final class Race implements Callable<Integer> {
         for (Lane lane : lanes) {
             if (lane.entrant() instanceof ApiDrive node) {
                 lane.load().prepareTurn(options.turn());
-                try (Connection superuser = node.superuser()) {
-                    profiler.run(lane.load(), options.turn(), superuser, node.postmasters());
+                List<Connection> superusers = new ArrayList<>();
+                for (Path server : node.postgresFolders()) {
+                    superusers.add(ApiDrive.superuser(server));
+                }
+                profiler.run(lane.load(), options.turn(), superusers, node.postmasters());
+                for (Connection superuser : superusers) {
+                    superuser.close();
                 }
             }
         }

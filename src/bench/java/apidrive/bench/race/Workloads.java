@@ -49,6 +49,17 @@ final class Workloads {
         return list.all;
     }
 
+    /** Returns the workloads of a {@link NodeWithFiles}. */
+    static List<Workload> ofManyFiles() {
+        Workloads list = new Workloads();
+        list.add("PUT 4 KiB", Scope.ALL, shape(SMALL, CLIENTS), amongMany(ManyFiles.Request.PUT));
+        Factory get = amongMany(ManyFiles.Request.GET);
+        list.add("GET 256 bytes", Scope.ALL, shape(NodeWithFiles.INLINE_BYTES, CLIENTS), get);
+        list.add("GET 8 KiB", Scope.ALL, shape(NodeWithFiles.CHUNKED_BYTES, CLIENTS), get);
+        list.add("list 1,000 keys, 1 client", Scope.ALL, shape(SMALL, 1), amongMany(ManyFiles.Request.LIST));
+        return list.all;
+    }
+
     private void addSmallFiles(String suffix, Scope scope, int clients) {
         addPutAndGet("4 KiB" + suffix, scope, shape(SMALL, clients));
         add("HEAD 4 KiB" + suffix, scope, shape(SMALL, clients), reads(Request.HEAD));
@@ -86,6 +97,10 @@ final class Workloads {
 
     private static Factory reads(Request request) {
         return (name, entrant, shape) -> new Reads(name, entrant, shape, request);
+    }
+
+    private static Factory amongMany(ManyFiles.Request request) {
+        return (name, entrant, shape) -> new ManyFiles(name, (NodeWithFiles) entrant, shape, request);
     }
 
     private static Shape shape(int bytes, int clients) {
