@@ -20,6 +20,7 @@ import apidrive.directory.PathDetails;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathState;
+import apidrive.directory.SharedLookups;
 import apidrive.directory.VisibleHistory;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -57,9 +58,11 @@ public final class Listing {
     }
 
     private final Database database;
+    private final SharedLookups lookups;
 
     public Listing(Database database) {
         this.database = database;
+        this.lookups = new SharedLookups(database);
     }
 
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
@@ -79,7 +82,7 @@ public final class Listing {
     }
 
     private PathState visible(FilePath path, Caller caller) {
-        PathState state = database.autocommit(connection -> PathState.find(connection, path, caller));
+        PathState state = lookups.find(path, caller);
         if (!state.found().isVisible()) {
             throw PathLookup.notFound(path);
         }

@@ -30,6 +30,7 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathState;
 import apidrive.directory.Precondition;
 import apidrive.directory.S3Columns;
+import apidrive.directory.SharedLookups;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
@@ -65,16 +66,18 @@ public final class Keys {
 
     private final Directory directory;
     private final Database database;
+    private final SharedLookups lookups;
 
     public Keys(Directory directory, Database database) {
         this.directory = directory;
         this.database = database;
+        this.lookups = new SharedLookups(database);
     }
 
     /** Returns a version that the caller may read, or a delete marker. */
     public Optional<KeyVersion> find(ObjectKey key, Optional<String> versionId, Caller caller) {
         if (versionId.isEmpty()) {
-            PathState state = database.autocommit(connection -> PathState.find(connection, key.path(), caller));
+            PathState state = lookups.find(key.path(), caller);
             state.requireBucket(Right.READ);
             if (KeyHistory.isLatestKnown(state)) {
                 return KeyHistory.latest(state).map(KeyHistory.Item::version);

@@ -18,7 +18,7 @@ class CombinerTest {
 
     @Test
     void the_writes_that_wait_share_the_next_transactions_up_to_their_size() throws InterruptedException {
-        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1));
+        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1), 1);
         List<Thread> writers = List.of(start(combiner, "slow", 1), start(combiner, "a", 4), start(combiner, "b", 6),
                 start(combiner, "c", 1));
 
@@ -32,7 +32,7 @@ class CombinerTest {
 
     @Test
     void a_blocked_transaction_delays_no_other_key() {
-        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1));
+        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1), 1);
         start(combiner, "slow", 1);
 
         combiner.run("another key", "a", 1, batch -> batches.add(batch.get()));
@@ -42,8 +42,19 @@ class CombinerTest {
     }
 
     @Test
+    void a_write_does_not_wait_while_processors_are_free() {
+        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1), 2);
+        start(combiner, "slow", 1);
+
+        combiner.run("key", "a", 1, batch -> batches.add(batch.get()));
+
+        assertThat(batches).containsExactly(List.of("slow"), List.of("a"));
+        slowCommit.complete(null);
+    }
+
+    @Test
     void a_write_stops_waiting_for_a_blocked_transaction() {
-        Combiner<String> combiner = new Combiner<>(10, Duration.ofMillis(1));
+        Combiner<String> combiner = new Combiner<>(10, Duration.ofMillis(1), 1);
         start(combiner, "slow", 1);
 
         combiner.run("key", "a", 1, batch -> batches.add(batch.get()));
@@ -54,7 +65,7 @@ class CombinerTest {
 
     @Test
     void a_transaction_that_fails_gives_way_to_the_next() {
-        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1));
+        Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1), 1);
 
         assertThatThrownBy(() -> combiner.run("key", "a", 1, batch -> {
             throw new IllegalStateException("no connection");
