@@ -48,12 +48,17 @@ public class Browser implements AutoCloseable {
 
     /** Downloads go to a new folder in {@code folder}. */
     public Browser(Path folder) {
+        this(folder, Level.ALL);
+    }
+
+    /** A measurement turns the {@code networkLog} off, because it makes each request much slower. */
+    protected Browser(Path folder, Level networkLog) {
         assumeTrue(CHROMIUM.canExecute() && DRIVER.canExecute(),
                 "Chromium is missing: install chromium-headless-shell and chromium-driver");
         this.downloads = folder.resolve("downloads");
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
-        logs.enable(LogType.PERFORMANCE, Level.ALL);
+        logs.enable(LogType.PERFORMANCE, networkLog);
         ChromeOptions options = new ChromeOptions();
         options.setBinary(CHROMIUM);
         options.setCapability("goog:loggingPrefs", logs);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.logging.Level;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
@@ -67,7 +68,8 @@ class FilesPageSpeed {
 
     @Test
     void measure() throws IOException {
-        try (TestNode node = TestNode.startDurable(Map.of()); PageBrowser browser = new PageBrowser(folder)) {
+        try (TestNode node = TestNode.startDurable(Map.of());
+                PageBrowser browser = new PageBrowser(folder, Level.OFF)) {
             TestClient ada = invite(administrator(node), "ada");
             concurrently(CLIENTS, client -> IntStream.range(0, LISTED_FILES / CLIENTS)
                     .map(file -> ada.write(FILES + "ada/many/" + client + "-" + file + ".txt", "text")).sum());

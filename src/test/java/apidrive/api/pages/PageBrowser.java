@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.logging.Level;
 import java.util.stream.Collectors;
 
 import apidrive.common.job.Threads;
@@ -24,6 +25,10 @@ final class PageBrowser extends Browser {
     /** Downloads go to {@code downloads}. */
     PageBrowser(Path folder) {
         super(folder);
+    }
+
+    PageBrowser(Path folder, Level networkLog) {
+        super(folder, networkLog);
     }
 
     void type(String field, CharSequence... keys) {
