@@ -148,6 +148,11 @@ public final class Directory {
         return Spaces.settings(database, space);
     }
 
+    /** Returns the {@link #settings} of the space of an account, or of one of its groups; empty for other spaces. */
+    public Optional<SpaceSettings> settingsOfOwn(String space, UUID account) {
+        return Spaces.settingsOfOwn(database, space, account);
+    }
+
     /** Returns the quota of a space in bytes; 0 if it has none, or has been deleted. */
     public long quota(String space) {
         return Spaces.quota(database, space);

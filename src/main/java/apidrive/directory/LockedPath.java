@@ -19,6 +19,7 @@ import apidrive.directory.PathLookup.Request;
 import apidrive.directory.history.History;
 import apidrive.directory.move.Renames;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.Rights;
 
 /**
  * All that a write or deletion needs to know about a path. If the path is that of an existing file, the file is locked
@@ -66,7 +67,7 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                 Request request = sorted.get(row.getInt("number") - 1);
                 paths.put(request, read(PathState.read(connection, row, sorted), row, request.caller()));
             }, now.minus(Renames.MAX_PAUSE), json);
-        } while (locked.addAll(paths.values().stream().filter(path -> path.version().isPresent())
+        } while (locked.addAll(paths.values().stream().filter(LockedPath::isChangeableFile)
                 .map(path -> path.found().last()).toList()));
         return paths;
     }
@@ -76,6 +77,12 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                 EncryptionRule.of(row.getBytes("key_id")), row.getBoolean("has_quota"),
                 row.getBoolean("is_owner") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
                 row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"));
+    }
+
+    /** A caller without any right is refused after one statement, so the time does not reveal that a file exists. */
+    private boolean isChangeableFile() {
+        return version().isPresent()
+                && !(found().rights().equals(Rights.NONE) && found().grants().equals(BucketGrants.NONE));
     }
 
     public Found found() {

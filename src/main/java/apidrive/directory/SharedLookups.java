@@ -14,7 +14,7 @@ import apidrive.directory.right.Caller;
 /**
  * Finds the paths of concurrent reads with one statement, in which each costs a quarter of what it costs alone. The
  * statement begins after all of them have arrived, so each sees every change and revocation before it. Only the reads
- * of one {@linkplain Caller#owner owner} share a statement, so that no client can delay another. Thread-safe.
+ * of one {@link Caller} share a statement, so that no client can delay another. Thread-safe.
  */
 public final class SharedLookups {
     private static final int MAX_PATHS = 16;  // more would save little
@@ -46,7 +46,7 @@ public final class SharedLookups {
     /** Resolves a path like {@link PathState#find}, outside any transaction. Checks no rights. */
     public PathState find(FilePath path, Caller caller) {
         Queued own = new Queued(path, caller);
-        combiner.run(caller.owner().id(), own, 1, this::lookUp);
+        combiner.run(caller, own, 1, this::lookUp);
         return own.state().orElseGet(() -> database.autocommit(alone -> PathState.find(alone, path, caller)));
     }
 

@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits the concurrent changes of files in one private space together. Thread-safe.
+ * Commits the concurrent changes of files by one caller in one private space together. Different callers do not share
+ * a transaction: one whose changes are slow, or who has used up its connections, would delay the others. Thread-safe.
  *
  * <p>A transaction looks up and locks the paths of all its changes at once. Each change then runs the usual rules,
  * but only decides: its rows are {@linkplain PendingRows pending}. So a change that is refused leaves nothing to roll
@@ -103,7 +104,8 @@ final class SharedTransactions {
 
     /** Returns when a transaction with this change has ended. Throws if this thread gets no connection. */
     void run(String space, Queued<?> change) {
-        combiner.run(space, change, change.requests.size(), batch -> commit(space, batch));
+        combiner.run(List.of(space, change.requests.get(0).caller()), change, change.requests.size(),
+                batch -> commit(space, batch));
     }
 
     /** Runs one transaction, which asks for its changes when it has its connection. */

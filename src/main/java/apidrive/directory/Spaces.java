@@ -2,7 +2,6 @@ package apidrive.directory;
 
 import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 import static apidrive.common.problem.Problem.NOT_FOUND;
-import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -78,6 +77,8 @@ public final class Spaces {
              ORDER BY account IS DISTINCT FROM ?, name LIMIT 200""";
     private static final String SETTINGS =
             "SELECT history_days, copies, compresses, s3_history FROM directory.space WHERE name = ?";
+    private static final String OWN_SETTINGS = SETTINGS
+            + " AND (account = ? OR account IN (SELECT group_id FROM directory.membership WHERE member = ?))";
     private static final String FEWEST_COPIES = """
             SELECT min(COALESCE(setting, ?)) FROM directory.space, unnest(earlier_copies || copies) AS setting
              WHERE name = ? GROUP BY space""";
@@ -181,6 +182,10 @@ public final class Spaces {
 
     static SpaceSettings settings(Database database, String name) {
         return database.first(SETTINGS, Spaces::read, name).orElseThrow(() -> unknown(name));
+    }
+
+    static Optional<SpaceSettings> settingsOfOwn(Database database, String name, UUID account) {
+        return database.first(OWN_SETTINGS, Spaces::read, name, account, account);
     }
 
     static long quota(Database database, String name) {

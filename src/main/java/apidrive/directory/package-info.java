@@ -8,8 +8,9 @@
  * Copies share contents. The transaction that deletes the last version with a content also releases its pin.
  *
  * <p>Each {@link Change} is atomic: it checks the client's preconditions and rights, and adds a row to the log of
- * changes. Concurrent writes and deletions of files in one private space commit together ({@link SharedTransactions}).
- * The rules are the same either way: they read a {@link LockedPath}, and return {@link PendingRows}.
+ * changes. Concurrent writes and deletions of one caller in one private space commit together
+ * ({@link SharedTransactions}). The rules are the same either way: they read a {@link LockedPath}, and return
+ * {@link PendingRows}.
  *
  * <p>A transaction that writes or deletes a file takes a shared advisory lock on the space; a transaction that moves
  * or deletes a folder takes it exclusively. So no file is added to a folder that is being deleted. Locking the row of

@@ -46,7 +46,7 @@ public final class Combiner<R> {
     private final Duration maxWait;
     private final int parallelism;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, Line<R>> lines = new HashMap<>();
+    private final Map<Object, Line<R>> lines = new HashMap<>();
 
     /**
      * @param maxSize the most that the sizes of the requests of one transaction add up to
@@ -66,11 +66,12 @@ public final class Combiner<R> {
     /**
      * Returns when a transaction with this request has ended, on this thread or another.
      *
+     * @param key         compared with {@code equals}
      * @param transaction runs if it is this thread's turn. Its argument returns the requests, this one first, and
      *                    always the same ones. It should ask for them when it has its connection, so that no other
      *                    request waits for that. What it throws reaches only this thread
      */
-    public void run(String key, R request, int size, Consumer<Supplier<List<R>>> transaction) {
+    public void run(Object key, R request, int size, Consumer<Supplier<List<R>>> transaction) {
         Waiter<R> own = new Waiter<>(request, size, lock.newCondition());
         if (awaitTurn(key, own)) {
             List<Waiter<R>> batch = new ArrayList<>(List.of(own));
@@ -83,7 +84,7 @@ public final class Combiner<R> {
     }
 
     /** Returns false if the transaction of another thread had the request. */
-    private boolean awaitTurn(String key, Waiter<R> own) {
+    private boolean awaitTurn(Object key, Waiter<R> own) {
         lock.lock();
         try {
             Line<R> line = lines.computeIfAbsent(key, any -> new Line<>());
@@ -115,7 +116,7 @@ public final class Combiner<R> {
         }
     }
 
-    private List<R> fill(String key, List<Waiter<R>> batch) {
+    private List<R> fill(Object key, List<Waiter<R>> batch) {
         lock.lock();
         try {
             Deque<Waiter<R>> waiting = lines.get(key).waiting;
@@ -132,7 +133,7 @@ public final class Combiner<R> {
         }
     }
 
-    private void finish(String key, List<Waiter<R>> batch) {
+    private void finish(Object key, List<Waiter<R>> batch) {
         lock.lock();
         try {
             for (Waiter<R> waiter : batch) {

@@ -10,7 +10,6 @@ import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -56,7 +55,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
     <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
-        long room = isCheckedEarly(destination, upload.length()) ? destination.room().getAsLong() : Long.MAX_VALUE;
+        boolean isChecked = isCheckedEarly(destination.space(), upload.length());
+        long room = isChecked ? destination.room().getAsLong() : Long.MAX_VALUE;
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         admitPin(destination.space());
@@ -77,7 +77,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             }
             bytes = isWhole ? new ByteArrayInputStream(first) : prepend(first, bytes);
         }
-        SpaceSettings settings = settings(destination);
+        SpaceSettings settings =
+                isChecked ? services.directory().settings(destination.space()) : checkedSettings(destination);
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         Owner space = Owner.ofSpace(destination.space());
         try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room,
@@ -90,21 +91,23 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /**
      * For one chunk, asking the directory twice would cost more than it can save. But a refused upload counts as
-     * deleted bytes of its caller's owner, which a stranger, a link or a read-only credential must not cause.
+     * deleted bytes of its caller's owner, which a link or a credential with fewer rights must not be able to cause.
      */
-    private boolean isCheckedEarly(Destination<?> destination, long length) {
-        boolean isWriter = caller.account().isPresent() && !caller.isGuest() && !caller.isLink()
-                && caller.limit().access() != CredentialLimit.Access.READ;
-        return length < 0 || length > Chunk.MAX_BYTES || !FilePath.isPublic(destination.space()) && !isWriter;
+    private boolean isCheckedEarly(String space, long length) {
+        CredentialLimit rights = caller.limit();
+        boolean isLimited = rights.isLimited()
+                && !(rights.isWholeSpace() && rights.path().orElseThrow().space().equals(space));
+        boolean isStranger = !FilePath.isPublic(space) && (caller.account().isEmpty() || caller.isGuest());
+        return length < 0 || length > Chunk.MAX_BYTES || isLimited || caller.isLink() || isStranger;
     }
 
-    private SpaceSettings settings(Destination<?> destination) {
-        try {
-            return services.directory().settings(destination.space());
-        } catch (ProblemException unknownSpace) {
-            destination.room().getAsLong();  // refuses as in another person's space, which reveals no names
-            throw unknownSpace;
-        }
+    /** Outside the caller's own spaces, checks its rights first. So it learns nothing, and stores no chunk there. */
+    private SpaceSettings checkedSettings(Destination<?> destination) {
+        return services.directory().settingsOfOwn(destination.space(), caller.account().orElseThrow())
+                .orElseGet(() -> {
+                    destination.room().getAsLong();
+                    return services.directory().settings(destination.space());
+                });
     }
 
     /** Unlike a SequenceInputStream, the result does not close {@code rest}, which may be one part of a form. */
