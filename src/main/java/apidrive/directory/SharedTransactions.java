@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.Combiner;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
@@ -122,12 +121,12 @@ final class SharedTransactions {
                 return TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> write(same, space, batch));
             });
             isCommitted = true;
-        } catch (SqlFailure | ProblemException e) {
+        } catch (RuntimeException e) {
             if (batch.isEmpty()) {
                 throw e;
             }
             LOG.debug("changes run alone count={}", batch.size(), e);
-            outage = Optional.<RuntimeException>of(e).filter(any -> e instanceof SqlFailure sql && sql.isOutage());
+            outage = Optional.of(e).filter(any -> e instanceof SqlFailure sql && sql.isOutage());
         } finally {
             if (!isCommitted) {
                 batch.forEach(queued -> queued.outcome = Optional.empty());

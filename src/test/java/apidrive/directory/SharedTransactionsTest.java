@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
@@ -20,6 +21,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
 import apidrive.directory.SharedTransactions.Queued;
 import apidrive.directory.right.Caller;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
 import org.junit.jupiter.api.Test;
 
 /** Changes that share a transaction get the results that they would get alone. */
@@ -77,6 +80,18 @@ class SharedTransactionsTest extends RowsOnly {
     }
 
     @Test
+    void no_change_gets_the_error_of_rows_that_another_one_cannot_write() {
+        Queued<WrittenVersion> sound = write(ada, "sound", 1, NONE);
+        Queued<WrittenVersion> faulty = write(ada, "faulty", NONE, new VersionDraft(directory.newPin(),
+                draft(1, Optional.empty()).object(),
+                Optional.of(new PrivateContent(new ContentEncoding(ContentKey.random(), false), "no MD5")), Map.of()));
+
+        commit(sound, faulty);
+
+        assertThat(List.of(sound, faulty)).allMatch(change -> change.outcome().isEmpty());
+    }
+
+    @Test
     void no_change_waits_long_for_a_file_that_only_another_one_needs() throws SQLException {
         put(ada, "ada/locked", 1);
         Queued<WrittenVersion> free = write(ada, "free", 1, NONE);
@@ -127,8 +142,11 @@ class SharedTransactionsTest extends RowsOnly {
     }
 
     private Queued<WrittenVersion> write(Caller caller, String name, long size, Precondition condition) {
+        return write(caller, name, condition, draft(size, Optional.empty()));
+    }
+
+    private Queued<WrittenVersion> write(Caller caller, String name, Precondition condition, VersionDraft draft) {
         FilePath file = path("ada/" + name);
-        VersionDraft draft = draft(size, Optional.empty());
         return new Queued<>(Action.WRITE, List.of(new PathLookup.Request(file, caller)),
                 change -> Directory.put(change, file, condition, draft));
     }
