@@ -43,7 +43,8 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
                     EntryPath.of(file));
         }
         if (file.exists()) {
-            return to(change.lock(freeName(EntryPath.of(file))), condition);
+            LockedPath numbered = change.lock(freeName(EntryPath.of(file)));
+            return to(numbered.found().exists() ? target : numbered, condition);  // it may just have been taken
         }
         file.require(Right.ADD);
         condition.require(Optional.empty());

@@ -153,7 +153,8 @@ public final class FolderRows {
                 folder.last(), to.key(), change.now(), caller.uploader(to), caller.ownerId(to),
                 caller.account().orElse(null));
         // Other writers do not wait for a copy, so the source may have got a longer path since the first check.
-        long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key()).orElseThrow();
+        long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key())
+                .orElseThrow(() -> PathLookup.notFound(source.path()));  // deleted meanwhile with its last S3 key
         requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);
         change.addUsed(Quota.usedBy(change.connection(), folder.space(), copy));
         return copy;

@@ -108,8 +108,9 @@ public final class KeyDeletions {
         boolean isVersioned = file.state().requireBucket(Right.DELETE).versioning() != Bucket.Versioning.NEVER;
         Optional<KeyHistory.Item> item = KeyHistory.latest(file.state());
         if (isVersioned || deletion.versionId().isPresent() || !KeyHistory.isLatestKnown(file.state())) {
-            item = KeyHistory.lock(change, key, Right.DELETE).find(deletion.versionId());
+            KeyHistory.lock(change, key, Right.DELETE);
             file = change.lock(key.path());
+            item = history(change, key, file).find(deletion.versionId());  // both from one lookup: a file may appear
         }
         change.requireRemovable(file);
         Optional<KeyVersion> version = item.map(KeyHistory.Item::version);

@@ -1,0 +1,99 @@
+package apidrive.directory.s3;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.directory.Precondition.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.Connection;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import apidrive.common.sql.Database;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.Directory;
+import apidrive.directory.RowsOnly;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.share.Shares;
+import com.google.common.reflect.Reflection;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Another transaction commits between two statements of a change. */
+class InterleavedChangesTest extends RowsOnly {
+    private final Keys keys = new Keys(directory, runner);
+
+    @BeforeEach
+    void createBucket() {
+        new Buckets(directory, runner).create("ada", "bucket", ada);
+    }
+
+    @Test
+    void a_copy_does_not_find_a_folder_whose_last_key_was_just_deleted() {
+        write("folder/key");
+        Directory copying = interruptedAfter("AS counted", () -> delete(directory, "folder/key", Optional.empty()));
+
+        assertThatThrownBy(() -> copying.copy(path("ada/bucket/folder/"), Optional.empty(), path("ada/copy/"), ada,
+                NONE, false)).matches(FILE_NOT_FOUND::matches);
+    }
+
+    @Test
+    void an_upload_takes_the_next_number_if_its_number_was_just_taken() {
+        put(ada, "ada/inbox/a", 1);
+        shares.create(new Shares.Grant(path("ada/inbox/"), new Rights(Set.of(Right.ADD)), Optional.empty()),
+                Subjects.account(bob.account().orElseThrow()), ada);
+        Directory writing = interruptedAfter("AND parent = ? AND key = ?", () -> put(ada, "ada/inbox/a (2)", 2));
+
+        writing.put(path("ada/inbox/a"), bob, NONE, draft(3, Optional.empty()));
+
+        assertThat(sizes(ada, "ada/inbox/a (2)")).containsExactly(2L);
+        assertThat(sizes(ada, "ada/inbox/a (3)")).containsExactly(3L);
+    }
+
+    @Test
+    void a_condition_on_a_folder_does_not_delete_the_object_that_just_replaced_it() {
+        directory.createFolder(path("ada/bucket/folder/"), ada);
+        Directory deleting = interruptedAfter("WITH place AS", () -> write("folder/"));
+
+        delete(deleting, "folder/", Optional.of(version -> assertThat(version.size()).isZero()));
+
+        assertThat(keys.find(key("folder/"), Optional.empty(), ada).map(KeyVersion::size)).contains(1L);
+    }
+
+    /** Returns a directory that runs {@code other} once, after its first statement that contains {@code sql}. */
+    private Directory interruptedAfter(String sql, Runnable other) {
+        AtomicBoolean isDue = new AtomicBoolean();
+        AtomicBoolean hasRun = new AtomicBoolean();
+        return new Directory(Database.of(() -> {
+            Connection real = database.runner().getConnection();
+            return Reflection.newProxy(Connection.class, (proxy, method, arguments) -> {
+                if (method.getName().equals("prepareStatement")) {
+                    if (isDue.get() && !hasRun.getAndSet(true)) {
+                        other.run();
+                    }
+                    isDue.set(arguments[0].toString().contains(sql));
+                }
+                return method.invoke(real, arguments);
+            });
+        }), () -> NodeId.LOWEST, InstantSource.system(), WINDOW, () -> { });
+    }
+
+    private void write(String name) {
+        keys.put(key(name), ada, draft(1, Optional.empty()), KeyAttributes.NONE, NONE);
+    }
+
+    private void delete(Directory through, String name, Optional<Consumer<KeyVersion>> condition) {
+        new KeyDeletions(through)
+                .delete(List.of(new KeyDeletions.Deletion(key(name), Optional.empty(), condition)), ada);
+    }
+
+    private static ObjectKey key(String name) {
+        return new ObjectKey("ada", "bucket", name);
+    }
+}
