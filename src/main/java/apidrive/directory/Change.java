@@ -93,6 +93,7 @@ public final class Change {
     private final AddedRows rows = new AddedRows();
     private final List<Owner> ownersOfMoved = new ArrayList<>();
     private Quota.Growth growth = Quota.Growth.NONE;
+    private boolean isExclusive;
 
     /**
      * @param own       the connection; empty in a shared transaction
@@ -119,6 +120,15 @@ public final class Change {
 
     public Instant now() {
         return now;
+    }
+
+    /** If true, the transaction has the exclusive lock of the space, and needs no other lock against changes. */
+    public boolean isExclusive() {
+        return isExclusive;
+    }
+
+    void setExclusive(boolean hasExclusiveLock) {
+        isExclusive = hasExclusiveLock;
     }
 
     /** What the change has stored and freed. */

@@ -346,6 +346,7 @@ public final class Directory {
             SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
             Instant now = clock.instant();
             Change change = early.isEmpty() ? begin(connection, path, caller, now) : begin(connection, early, now);
+            change.setExclusive(isExclusive);
             T result;
             try {
                 result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));

@@ -1,5 +1,7 @@
 package apidrive.directory.s3;
 
+import static apidrive.common.sql.SqlFailure.SERIALIZATION_FAILURE;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -74,8 +76,8 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     private static final String AFTER_ID = HISTORY.formatted(IS_KEPT,
             "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", LISTED);
     private static final String ALL = HISTORY.formatted(IS_KEPT, "true", DETAILS);
-    /** The first key is "keys"; the locks of spaces have one key, and never collide. */
-    private static final String LOCK = "SELECT pg_advisory_xact_lock(x'6b657973'::integer, hashtext(?))";
+    /** Only changes of the same space can collide: no other lock with two keys has a negative first one. */
+    private static final String TRY_LOCK = "SELECT WHERE pg_try_advisory_xact_lock(-?::integer, hashtext(?))";
     private static final String DELETE_MARKER =
             "DELETE FROM directory.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
 
@@ -100,13 +102,18 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     }
 
     /**
-     * Finds a key like {@link #of}, after waiting for the other changes of its versions. A lock on its file is not
-     * enough: the key may have none, or several in the trash.
+     * Finds a key like {@link #of}, and excludes other changes of its versions. A lock on its file is not enough: the
+     * key may have none, or several in the trash. If the key is locked, the transaction runs again, at last with the
+     * exclusive lock of the space. Waiting would deadlock: the holder may need a file that this one has locked.
      */
     static KeyHistory lock(Change change, ObjectKey key, Right right) throws SQLException {
         Connection connection = change.connection();
         Bucket bucket = change.lock(key.path()).state().requireBucket(right);  // the file first, as a write does
-        Sql.rows(connection, LOCK, row -> row, bucket.entry() + " " + key.key());
+        String name = bucket.entry() + " " + key.key();
+        // An ending transaction may release the space before the key, and the last attempt must not fail at that.
+        if (!change.isExclusive() && Sql.first(connection, TRY_LOCK, row -> true, bucket.space(), name).isEmpty()) {
+            throw new SQLException("another transaction is changing the key", SERIALIZATION_FAILURE);
+        }
         return of(connection, key, change.lock(key.path()).found(), right);
     }
 

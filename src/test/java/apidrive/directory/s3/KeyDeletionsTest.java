@@ -2,6 +2,7 @@ package apidrive.directory.s3;
 
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Action;
 import apidrive.directory.RowsOnly;
+import apidrive.directory.right.Right;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +91,18 @@ class KeyDeletionsTest extends RowsOnly {
         assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(CLIENTS * (ROUNDS / 3));
         assertThat(keys.find(key("folder/key"), Optional.empty(), ada).orElseThrow().isDeleteMarker()).isFalse();
         assertExactCounters();
+    }
+
+    @Test
+    void a_change_that_finds_its_key_locked_runs_again_instead_of_waiting() {
+        ObjectKey key = key("key");
+
+        directory.run(Action.DELETE, key.path(), ada, holder -> {
+            KeyHistory.lock(holder, key, Right.DELETE);
+            directory.run(Action.DELETE, key.path(), ada, other ->
+                    assertThatThrownBy(() -> KeyHistory.lock(other, key, Right.DELETE))
+                            .hasFieldOrPropertyWithValue("SQLState", SqlFailure.SERIALIZATION_FAILURE));
+        });
     }
 
     /** Returns the id of the version. */
