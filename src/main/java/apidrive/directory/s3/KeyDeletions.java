@@ -167,7 +167,7 @@ public final class KeyDeletions {
         if (id == null) {
             before.deleteNullVersion(change, key.path());
         }
-        KeyHistory history = id == null ? find(change, key) : before;
+        KeyHistory history = id == null ? history(change, key, change.lock(key.path())) : before;
         Optional<KeyHistory.Item> latest =
                 history.find(Optional.empty()).filter(item -> !item.version().isDeleteMarker());
         if (latest.flatMap(KeyHistory.Item::stored).isPresent()) {

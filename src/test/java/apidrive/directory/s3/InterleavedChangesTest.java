@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import apidrive.common.sql.Database;
@@ -66,16 +68,29 @@ class InterleavedChangesTest extends RowsOnly {
         assertThat(keys.find(key("folder/"), Optional.empty(), ada).map(KeyVersion::size)).contains(1L);
     }
 
-    /** Returns a directory that runs {@code other} once, after its first statement that contains {@code sql}. */
-    private Directory interruptedAfter(String sql, Runnable other) {
+    @Test
+    void a_null_marker_locks_the_new_file_that_it_is_about_to_hide() {
+        new Buckets(directory, runner).setVersioning("ada", "bucket", ada, false);
+        String unlockedFiles = "SELECT key FROM directory.entry WHERE version = 1 FOR UPDATE SKIP LOCKED";
+        AtomicReference<List<String>> unlocked = new AtomicReference<>();
+        Directory deleting = interruptedAfter("SELECT 0 AS number", () -> put(ada, "ada/bucket/key", 1),
+                () -> unlocked.set(database.texts(unlockedFiles)));
+
+        delete(deleting, "key", Optional.empty());
+
+        assertThat(unlocked.get()).isEmpty();
+    }
+
+    /** Returns a directory that runs the next of {@code others} after each statement that contains {@code sql}. */
+    private Directory interruptedAfter(String sql, Runnable... others) {
         AtomicBoolean isDue = new AtomicBoolean();
-        AtomicBoolean hasRun = new AtomicBoolean();
+        Iterator<Runnable> left = List.of(others).iterator();
         return new Directory(Database.of(() -> {
             Connection real = database.runner().getConnection();
             return Reflection.newProxy(Connection.class, (proxy, method, arguments) -> {
                 if (method.getName().equals("prepareStatement")) {
-                    if (isDue.get() && !hasRun.getAndSet(true)) {
-                        other.run();
+                    if (isDue.get() && left.hasNext()) {
+                        left.next().run();
                     }
                     isDue.set(arguments[0].toString().contains(sql));
                 }
