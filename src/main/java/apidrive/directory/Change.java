@@ -85,8 +85,7 @@ public final class Change {
 
     private final Optional<Connection> own;
     private final Caller caller;
-    private final Instant now;
-    private final Instant releaseAt;
+    private final ChangeTime time;
     private final EncryptionRule encryption;
     private final Map<FilePath, LockedPath> lockedEarly = new HashMap<>();
     private final List<PendingRows> pending = new ArrayList<>();
@@ -96,16 +95,14 @@ public final class Change {
     private boolean isExclusive;
 
     /**
-     * @param own       the connection; empty in a shared transaction
-     * @param releaseAt when the pins of deleted contents are released
-     * @param locked    the paths that the transaction has locked for this change
+     * @param own    the connection; empty in a shared transaction
+     * @param locked the paths that the transaction has locked for this change
      */
-    Change(Optional<Connection> own, Caller caller, Instant now, Instant releaseAt, EncryptionRule encryption,
+    Change(Optional<Connection> own, Caller caller, ChangeTime time, EncryptionRule encryption,
             List<LockedPath> locked) {
         this.own = own;
         this.caller = caller;
-        this.now = now;
-        this.releaseAt = releaseAt;
+        this.time = time;
         this.encryption = encryption;
         locked.forEach(path -> lockedEarly.put(path.path(), path));
     }
@@ -119,7 +116,7 @@ public final class Change {
     }
 
     public Instant now() {
-        return now;
+        return time.now();
     }
 
     /** If true, the transaction has the exclusive lock of the space, and needs no other lock against changes. */
@@ -143,7 +140,7 @@ public final class Change {
 
     void write(PendingRows more) throws SQLException {
         if (own.isPresent()) {
-            count(more.write(own.get(), now, releaseAt));
+            count(more.write(own.get(), time));
         } else {
             pending.add(more);
         }
@@ -157,7 +154,7 @@ public final class Change {
         PathLookup.Request request = new PathLookup.Request(path, caller);
         LockedPath early = lockedEarly.remove(path);
         if (early == null) {
-            return LockedPath.lock(connection(), List.of(request), now).get(request);
+            return LockedPath.lock(connection(), List.of(request), now()).get(request);
         }
         encryption.requirePath(early.found());
         return early;
@@ -184,7 +181,7 @@ public final class Change {
     }
 
     public Instant releaseAt() {
-        return releaseAt;
+        return time.releaseAt();
     }
 
     /** Adds the content of a file that the caller is about to write. Throws FORBIDDEN if it can write none there. */
@@ -219,7 +216,7 @@ public final class Change {
 
     /** Moves an entry into a folder, and counts its new key. Fails if the folder has an entry with this key. */
     void move(long entry, Found folder, String key) throws SQLException {
-        EntryRows.move(connection(), folder.space(), entry, folder.last(), key, now).ifPresent(ownersOfMoved::add);
+        EntryRows.move(connection(), folder.space(), entry, folder.last(), key, now()).ifPresent(ownersOfMoved::add);
         rows.addName(key);
         rows.addPlace(folder.path());
     }
@@ -235,7 +232,7 @@ public final class Change {
         if (nameless.found().exists()) {
             delete(nameless);
         }
-        EntryRows.delete(connection(), folder.space(), List.of(folder.entry()), now);
+        EntryRows.delete(connection(), folder.space(), List.of(folder.entry()), now());
     }
 
     /** Deletes those of the folders in a bucket that existed only for keys that are gone. Call this last. */
@@ -283,7 +280,7 @@ public final class Change {
         addUsed(-Quota.usedBy(connection(), space, file));
         deleteHistory(space, file, version);
         if (!EntryRows.setNewestVersion(connection(), space, file)) {
-            EntryRows.delete(connection(), space, List.of(file), now);
+            EntryRows.delete(connection(), space, List.of(file), now());
             return false;
         }
         addUsed(Quota.usedBy(connection(), space, file));

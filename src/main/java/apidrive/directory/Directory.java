@@ -344,8 +344,8 @@ public final class Directory {
             writeBudget.requireShortWait(owner);
             boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
             SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
-            Instant now = clock.instant();
-            Change change = early.isEmpty() ? begin(connection, path, caller, now) : begin(connection, early, now);
+            ChangeTime time = ChangeTime.start(clock, restoreWindow);
+            Change change = early.isEmpty() ? begin(connection, path, caller, time) : begin(connection, early, time);
             change.setExclusive(isExclusive);
             T result;
             try {
@@ -353,7 +353,7 @@ public final class Directory {
             } finally {
                 writeBudget.add(owner, change.rows().writtenBytes());
                 if (path.isPublic() && isExclusive && !caller.isAdministrator()) {
-                    writeBudget.addLockTime(owner, Duration.between(now, clock.instant()));
+                    writeBudget.addLockTime(owner, Duration.between(time.now(), clock.instant()));
                 }
             }
             change.require(action);
@@ -376,9 +376,9 @@ public final class Directory {
             writeBudget.requireShortWait(owner);
             requireAccess(connection, from, to, caller);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
-            Instant now = clock.instant();
-            Change source = begin(connection, from, caller, now);
-            Change target = begin(connection, to, caller, now);
+            ChangeTime time = ChangeTime.start(clock, restoreWindow);
+            Change source = begin(connection, from, caller, time);
+            Change target = begin(connection, to, caller, time);
             try {
                 TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
                     work.on(source, target);
@@ -407,15 +407,14 @@ public final class Directory {
         }
     }
 
-    private Change begin(Connection connection, FilePath path, Caller caller, Instant now) throws SQLException {
-        return new Change(Optional.of(connection), caller, now, now.plus(restoreWindow),
-                EncryptionRule.check(connection, path, caller), List.of());
+    private Change begin(Connection connection, FilePath path, Caller caller, ChangeTime time) throws SQLException {
+        return new Change(Optional.of(connection), caller, time, EncryptionRule.check(connection, path, caller),
+                List.of());
     }
 
-    private Change begin(Connection connection, List<Request> early, Instant now) throws SQLException {
-        List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, now).values());
-        return new Change(Optional.of(connection), early.get(0).caller(), now, now.plus(restoreWindow),
-                locked.get(0).encryption(), locked);
+    private Change begin(Connection connection, List<Request> early, ChangeTime time) throws SQLException {
+        List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, time.now()).values());
+        return new Change(Optional.of(connection), early.get(0).caller(), time, locked.get(0).encryption(), locked);
     }
 
     private void charge(Change change, FilePath path, Action action) throws SQLException {

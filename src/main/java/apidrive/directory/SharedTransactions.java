@@ -3,7 +3,6 @@ package apidrive.directory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -137,14 +136,14 @@ final class SharedTransactions {
 
     private Void write(Connection connection, String space, List<Queued<?>> batch) throws SQLException {
         SpaceLock.acquireForSeveral(connection, space);
-        Instant now = clock.instant();
-        Map<Request, LockedPath> paths =
-                LockedPath.lock(connection, batch.stream().flatMap(queued -> queued.requests.stream()).toList(), now);
-        Map<Queued<?>, Change> accepted = decide(batch, paths, now);
+        ChangeTime time = ChangeTime.start(clock, restoreWindow);
+        List<Request> requests = batch.stream().flatMap(queued -> queued.requests.stream()).toList();
+        Map<Request, LockedPath> paths = LockedPath.lock(connection, requests, time.now());
+        Map<Queued<?>, Change> accepted = decide(batch, paths, time);
         LockedPath any = paths.values().iterator().next();
         PendingRows rows = new PendingRows(any.found().space());
         accepted.values().forEach(change -> change.pending().forEach(rows::addAll));
-        FileRows.Deleted deleted = rows.write(connection, now, now.plus(restoreWindow));
+        FileRows.Deleted deleted = rows.write(connection, time);
         if (any.hasQuota()) {
             Quota.add(connection, space, Stream.concat(accepted.values().stream().map(Change::growth),
                     Stream.of(Quota.Growth.ofStored(-deleted.bytes()))).toList());
@@ -156,7 +155,7 @@ final class SharedTransactions {
         return null;
     }
 
-    private Map<Queued<?>, Change> decide(List<Queued<?>> batch, Map<Request, LockedPath> paths, Instant now)
+    private Map<Queued<?>, Change> decide(List<Queued<?>> batch, Map<Request, LockedPath> paths, ChangeTime time)
             throws SQLException {
         Map<Queued<?>, Change> accepted = new LinkedHashMap<>();
         Set<FilePath> claimed = new HashSet<>();
@@ -164,8 +163,8 @@ final class SharedTransactions {
             queued.outcome = Optional.empty();
             List<LockedPath> own = queued.requests.stream().map(paths::get).toList();
             List<FilePath> claims = own.stream().map(LockedPath::claim).toList();
-            Change change = new Change(Optional.empty(), queued.requests.get(0).caller(), now,
-                    now.plus(restoreWindow), own.get(0).encryption(), own);
+            Change change = new Change(Optional.empty(), queued.requests.get(0).caller(), time,
+                    own.get(0).encryption(), own);
             if (claims.stream().noneMatch(claimed::contains) && queued.decide(change)) {
                 claimed.addAll(claims);
                 accepted.put(queued, change);

@@ -2,7 +2,7 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -65,14 +65,15 @@ final class UnusedFolders {
      * Deletes those of the folders that are unused, and the unused ones above them, up to the bucket. Returns rows for
      * the log, each with the highest deleted folder of a path. Locks deeper folders first, which avoids deadlocks.
      */
-    static List<ChangeTable.Row> delete(Connection connection, int space, List<Left> folders, Instant now)
+    static List<ChangeTable.Row> delete(Connection connection, int space, List<Left> folders, InstantSource clock)
             throws SQLException {
         Map<Long, Left> deleted = new LinkedHashMap<>();
         List<Left> candidates = new ArrayList<>(folders);
         for (int depth = folders.stream().mapToInt(Left::depth).max().orElse(0); depth > KEYS_OF_BUCKET; depth--) {
             Map<Long, Left> level = atDepth(candidates, depth);
             List<Long> unused = lockUnused(connection, space, level.keySet());
-            EntryRows.delete(connection, space, unused, now);
+            // Not the time of the transaction: a file may have left since, and a rewind to then needs its folder.
+            EntryRows.delete(connection, space, unused, clock.instant());
             unused.forEach(entry -> deleted.put(entry, level.get(entry)));
             unused.forEach(entry -> candidates.add(level.get(entry).parent()));
         }

@@ -362,7 +362,8 @@ class DirectoryTest {
     }
 
     private static Change changeOn(Connection writer) {
-        return new Change(Optional.of(writer), CALLER, NOON, NOON, EncryptionRule.of(null), List.of());
+        return new Change(Optional.of(writer), CALLER, ChangeTime.start(() -> NOON, Duration.ZERO),
+                EncryptionRule.of(null), List.of());
     }
 
     /** Begins a transaction that stops others after they have found a path and checked their rights. */

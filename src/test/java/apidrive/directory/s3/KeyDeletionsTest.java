@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Action;
+import apidrive.directory.FilePath;
 import apidrive.directory.RowsOnly;
+import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Right;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,19 @@ class KeyDeletionsTest extends RowsOnly {
 
         assertThat(database.texts(FOLDERS)).isEmpty();
         assertExactCounters();
+    }
+
+    @Test
+    void a_folder_ends_after_a_file_that_has_left_it_while_the_deletion_waited() {
+        write("folder/key");
+        FilePath file = key("folder/key").path();
+
+        directory.run(Action.DELETE, file, ada, earlier -> {
+            trash.add(file, ada, NONE);
+            earlier.deleteUnusedFolders(List.of(EntryPath.of(earlier.lock(file.parent()).found())));
+        });
+
+        assertThat(database.texts("SELECT key FROM directory.place ORDER BY until")).containsExactly("key", "folder/");
     }
 
     @Test
