@@ -41,7 +41,6 @@ import apidrive.object.ContentKey;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import apidrive.object.write.UploadPreconditions;
-
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -56,7 +55,7 @@ class PackagesTest {
     private static final List<String> TOP_DOWN = List.of("app", "client", "legacy", "api", "http", "drive", "piece",
             "directory", "object", "cluster", "chunk", "common");
     private static final DescribedPredicate<JavaClass> PROTOCOLS_FOR_FILES =
-            resideInAnyPackage(patterns(List.of("api.files", "api.s3", "api.dav", "legacy")))
+            resideInAnyPackage(patterns(List.of("api.files", "api.s3", "api.dav", "api.sync", "legacy")))
                     .and(not(resideInAPackage("apidrive.legacy.original")));
 
     @ArchTest

@@ -148,7 +148,7 @@ final class DriveModule implements AutoCloseable {
                 network::slots, pieces.spaces(), pieces.mover(), responder, access.authenticator()));
         this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                 dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
-                s3(database, isReady), dav(database, shares));
+                s3(database, isReady), dav(database, shares), new SyncModule(context, access).protocol());
 
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** The protocols for clients of other systems, in the order in which they are matched against a request. */
 public enum ProtocolName {
-    SOS_UPLOAD, SOS_DOWNLOAD, SOS_BLOB, HIFADHI, CLOUDSTRYPE_AUTH, CLOUDSTRYPE_FILES, DAV, S3, DTFC;
+    SOS_UPLOAD, SOS_DOWNLOAD, SOS_BLOB, HIFADHI, CLOUDSTRYPE_AUTH, CLOUDSTRYPE_FILES, DAV, SYNC, S3, DTFC;
 
     /** The {@linkplain #system systems} whose protocols administrators turn on and off. */
     public static final List<String> OLDER_SYSTEMS = List.of("sos", "dtfc", "hifadhi", "cloudstrype");

@@ -63,8 +63,9 @@ public enum Setting {
             + "requests wait"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
     PROTOCOLS("", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
-            + "comma-separated: dav, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
-            + "cloudstrype-auth, cloudstrype-files); or none; empty: dav, s3 and those chosen on the admin page"),
+            + "comma-separated: dav, sync, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, "
+            + "cloudstrype (or cloudstrype-auth, cloudstrype-files); or none; empty: dav, sync, s3 and those chosen "
+            + "on the admin page"),
     PORT_PROTOCOLS("", "Ports dedicated to a protocol, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; list "
             + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
     S3_DOMAIN("", "Host name for S3 with virtual hosts, such as s3.example.org: this name and "

@@ -78,7 +78,7 @@ public final class RouteTable {
 
         /s3/*                                       protocol  own      client   own      directory
         /hifadhi/*                                  protocol  own      client   write    directory
-        /{dav/*,cloudstrype/*}                      protocol  own      client   read     directory
+        /{dav/*,sync/*,cloudstrype/*}               protocol  own      client   read     directory
         /sos/*                                      protocol  public   client   read     directory
         /dtfc/*                                     protocol  public   client   read     directory fallback""");
 

@@ -139,6 +139,9 @@ class RightsTableTest {
                     read    | GET ~, HEAD ~, PROPFIND ~
                     sign-in | GET /dav/, PROPFIND /dav/owner/{id}, PUT ~, MKCOL ~, DELETE ~, COPY ~, MOVE ~
                     sign-in | PROPPATCH ~, LOCK ~, UNLOCK ~""".replace("~", "/dav/public/{id}")),
+            ProtocolName.SYNC, rows("""
+                    nothing | GET /status.php, GET /index.php/204, GET /ocs/v1.php/cloud/capabilities
+                    account | GET /ocs/v2.php/cloud/user"""),
             ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             ProtocolName.SOS_BLOB,
@@ -282,7 +285,7 @@ class RightsTableTest {
     @Test
     void only_the_routes_for_files_admit_a_limited_credential() {
         Pattern forFiles = Pattern.compile("/api/drive/(files/|search|upload|slots|load|network|servers|encryption$)"
-                + "|/api/drive/changes/"
+                + "|/api/drive/changes/|/ocs/v2.php/cloud/user|/remote.php/"
                 + "|/dav/|/api/(chunk|filesystem)/|/api/v1/me/(dirs|files|tags|trash)/(?!.*/share/)");
         try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none",
                 "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {

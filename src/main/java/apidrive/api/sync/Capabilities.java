@@ -1,0 +1,33 @@
+package apidrive.api.sync;
+
+import java.time.Duration;
+import java.util.List;
+
+import apidrive.common.wire.Document;
+
+/** The features that this server announces. An app uses whatever is announced, so this lists only what is built. */
+final class Capabilities {
+    /** How often an idle app asks whether anything has changed. The desktop app reads it as milliseconds. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+
+    private Capabilities() {
+    }
+
+    static Document all() {
+        return new Document()
+                .with("core", new Document().with("pollinterval", POLL_INTERVAL.toMillis())
+                        .with("webdav-root", "remote.php/webdav"))
+                .with("checksums", new Document().with("supportedTypes", List.of("SHA256", "MD5", "SHA1", "ADLER32"))
+                        .with("preferredUploadType", "SHA256"))
+                .with("dav", dav())
+                .with("files", files());
+    }
+
+    private static Document dav() {
+        return new Document().with("chunking", "1.0");
+    }
+
+    private static Document files() {
+        return new Document().with("bigfilechunking", true);
+    }
+}

@@ -1,0 +1,37 @@
+package apidrive.api.sync;
+
+import java.util.Map;
+
+import apidrive.api.sync.ocs.Ocs;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.http.Answer;
+import apidrive.http.route.Route;
+
+/** Says what this server is, and what it can do. None of that is secret, so these routes need no sign-in. */
+public final class ServerRoutes implements SyncRoutes {
+    /** The version of Nextcloud whose protocol this is. The apps warn of old ones, so raise it now and then. */
+    private static final int MAJOR = 32;
+    private static final String VERSION = MAJOR + ".0.0";
+    private static final String PRODUCT = "API Drive";
+
+    @Override
+    public Map<String, Route> routes() {
+        return Map.of("/status.php", ServerRoutes::status, "/ocs/cloud/capabilities", ServerRoutes::capabilities,
+                "/index.php/204", call -> Answer.of(204));  // by which an app recognizes a captive portal
+    }
+
+    private static Answer status(SyncCall call) {
+        call.requireMethod("GET", "HEAD");
+        return Answer.of(new Document().with("installed", true).with("maintenance", false)
+                .with("needsDbUpgrade", false).with("version", VERSION + ".0").with("versionstring", VERSION)
+                .with("edition", "").with("productname", PRODUCT).with("extendedSupport", false), Format.JSON_TYPE);
+    }
+
+    private static Answer capabilities(SyncCall call) {
+        call.requireMethod("GET", "HEAD");
+        Document version = new Document().with("major", MAJOR).with("minor", 0).with("micro", 0)
+                .with("string", VERSION).with("edition", "").with("extendedSupport", false);
+        return Ocs.ok(new Document().with("version", version).with("capabilities", Capabilities.all()), call.http());
+    }
+}

@@ -1,0 +1,55 @@
+package apidrive.api.sync;
+
+import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import apidrive.directory.account.Identity;
+import apidrive.directory.right.Caller;
+import apidrive.http.RequestPath;
+import apidrive.http.auth.Authenticator;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * One request of a sync app.
+ *
+ * @param sentPath the decoded path below the {@link #root}
+ */
+public record SyncCall(HttpServletRequest http, String sentPath, Authenticator authenticator) {
+    private static final Pattern OCS_VERSION = Pattern.compile("^/ocs/v[12]\\.php(?=/)");
+
+    /** The decoded path, in which {@code /ocs} stands for both {@code /ocs/v1.php} and {@code /ocs/v2.php}. */
+    public String path() {
+        return OCS_VERSION.matcher(sentPath).replaceFirst("/ocs");
+    }
+
+    /** The path of the address that the user gave to the app, without a slash at its end. */
+    public String root() {
+        String whole = RequestPath.of(http);
+        return http.getContextPath() + whole.substring(0, whole.length() - sentPath.length());
+    }
+
+    /** The URL of the drive's pages as the client reaches them, without a slash at its end. */
+    public String driveUrl() {
+        return (authenticator.isSecure(http) ? "https://" : "http://")
+                + Objects.requireNonNullElse(http.getHeader("Host"), http.getServerName()) + http.getContextPath();
+    }
+
+    /** Returns the signed-in person. Throws UNAUTHENTICATED, and FORBIDDEN for a token without an account. */
+    public Caller caller() {
+        Identity identity = authenticator.require(http);
+        identity.requireAccount();
+        return authenticator.caller(http, Optional.of(identity), Optional.empty());
+    }
+
+    /** Throws METHOD_NOT_ALLOWED unless the request has one of these methods. */
+    public void requireMethod(String... methods) {
+        if (!List.of(methods).contains(http.getMethod())) {
+            throw METHOD_NOT_ALLOWED.because("this route does not take that method")
+                    .with("Allow", String.join(", ", methods));
+        }
+    }
+}
