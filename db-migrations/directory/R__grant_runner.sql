@@ -2,7 +2,7 @@
 -- of the role changes.
 GRANT USAGE ON SCHEMA directory TO "${runner}";
 GRANT SELECT ON directory.flyway_schema_history TO "${runner}";
-GRANT SELECT, INSERT, UPDATE ON directory.identity TO "${runner}";
+GRANT SELECT, INSERT, UPDATE ON directory.identity, directory.data_fingerprint TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.join_token TO "${runner}";
 GRANT SELECT, UPDATE ON directory.policy TO "${runner}";
@@ -34,7 +34,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.webhook TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.lifecycle TO "${runner}";
 GRANT SELECT, INSERT ON directory.lifecycle_rule TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.row_usage TO "${runner}";
-GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
+GRANT USAGE, UPDATE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.pending_release, directory.unknown_pin, directory.deletion_pause,
       directory.released_pin, directory.release_count, directory.running_time TO "${runner}";

@@ -22,6 +22,39 @@ COMMENT ON COLUMN directory.identity.is_behind IS
     'Whether a node remembers a later state; then no node uses the directory until an operator adopts it';
 COMMENT ON COLUMN directory.identity.created_at IS 'When the drive was created';
 
+-- The name of a WAL file begins with the timeline, which pg_control_checkpoint() shows only after a checkpoint.
+-- The embedded servers begin timelines too, but only with all confirmed commits, or else in an adoption.
+CREATE FUNCTION directory.database_history() RETURNS text LANGUAGE plpgsql AS $$
+BEGIN
+    RETURN concat_ws(' ', (pg_control_system()).system_identifier,
+        (SELECT oid FROM pg_database WHERE datname = current_database()),
+        CASE WHEN current_setting('apidrive.is_embedded', true) = 'on' THEN 'embedded'
+             WHEN pg_is_in_recovery() THEN 'standby'
+             ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END);
+EXCEPTION WHEN insufficient_privilege OR feature_not_supported OR object_not_in_prerequisite_state THEN
+    -- A managed service may refuse these functions. Then each start of the server counts as a recovery.
+    RETURN concat_ws(' ', extract(epoch FROM pg_postmaster_start_time()),
+        (SELECT oid FROM pg_database WHERE datname = current_database()));
+END
+$$;
+
+COMMENT ON FUNCTION directory.database_history() IS
+    'Names the cluster, the database and the timeline; changes with a point-in-time recovery and a DBA''s failover';
+
+CREATE TABLE directory.data_fingerprint (
+    only_one   boolean NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    value      uuid    NOT NULL DEFAULT gen_random_uuid(),
+    written_in text    NOT NULL DEFAULT directory.database_history(),
+    written_by xid     NOT NULL DEFAULT pg_current_xact_id()::xid
+);
+
+COMMENT ON TABLE directory.data_fingerprint IS 'One row: the value by which sync apps notice a restored directory';
+COMMENT ON COLUMN directory.data_fingerprint.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.data_fingerprint.value IS 'Random; replaced when the directory may have lost commits';
+COMMENT ON COLUMN directory.data_fingerprint.written_in IS 'Result of database_history() when the row was written';
+COMMENT ON COLUMN directory.data_fingerprint.written_by IS
+    'Transaction that wrote the row; differs from xmin if the row was loaded from a dump';
+
 CREATE TABLE directory.join_token (
     hash           text        NOT NULL PRIMARY KEY,
     id             uuid        NOT NULL DEFAULT gen_random_uuid(),

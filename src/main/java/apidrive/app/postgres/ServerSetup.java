@@ -26,8 +26,9 @@ final class ServerSetup {
             hostssl apidrive apidrive,apidrive_owner all scram-sha-256
             hostssl replication,postgres apidrive_replication all scram-sha-256
             """;
+    /** The function {@code directory.database_history} reads {@code apidrive.is_embedded}. */
     private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
-            + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB";
+            + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB -c apidrive.is_embedded=on";
     /** The keepalives end the sessions of a machine that has died within a minute, not after two hours. */
     private static final String EXPOSED_SETTINGS = "-c ssl=on -c ssl_min_protocol_version=TLSv1.3 "
             + "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3";

@@ -27,6 +27,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.sync.DataFingerprint;
 
 /**
  * Compares the directory with what this node remembers of it, and commits the node's heartbeat. The first check
@@ -124,6 +125,7 @@ public final class DirectoryCheck {
         boolean isShared = source.isRemote() || row.hasOtherNodes();
         Position position = row.position();
         long heartbeat = isShared || position.heartbeat() == 0 ? heartbeat(row) : position.heartbeat();
+        new DataFingerprint(database).current();  // after a restore, skips ids before this node stores a file
         known.advance(new Position(position.directory(), position.epoch(), heartbeat));
         return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared, copies);
     }

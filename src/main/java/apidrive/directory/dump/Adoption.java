@@ -10,6 +10,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.account.Audit;
 import apidrive.directory.store.PieceDeletions;
+import apidrive.directory.sync.DataFingerprint;
 
 /** Makes a directory that has gone back in time the current one of its drive. */
 public final class Adoption {
@@ -39,8 +40,8 @@ public final class Adoption {
 
     /**
      * Begins a new epoch: ends all sessions and the job lock, skips the ids that the lost changes may have used,
-     * pauses deletions, and schedules the check of all pins. The connection must use the owner role and be in a
-     * transaction.
+     * replaces the {@link DataFingerprint}, pauses deletions, and schedules the check of all pins. The connection must
+     * use the owner role and be in a transaction.
      *
      * @param atLeast       an epoch above all that the nodes remember; the directory's own is raised in any case
      * @param restoreWindow how long deletions pause, so that a later backup can still be restored instead
@@ -59,6 +60,7 @@ public final class Adoption {
             Sql.run(connection, "DELETE FROM " + DirectoryTables.qualified(table));
         }
         advanceSequences(connection, epoch - old);
+        DataFingerprint.replace(connection);
         DeletionPause.afterRestore(connection, restoreWindow);
         PieceDeletions.postponeRestored(connection);
         Sql.run(connection, CHECK_ALL_PINS);

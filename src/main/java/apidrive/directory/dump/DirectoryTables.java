@@ -17,7 +17,8 @@ final class DirectoryTables {
             "heartbeat", "session", "sign_in_failure", "lock",
             "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin", "release_count");
     /** Tables that belong to the database, whichever dump is loaded into it. */
-    private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time");
+    private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
+            "data_fingerprint");
     /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */
     private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks", "changed_entry", "total");
 

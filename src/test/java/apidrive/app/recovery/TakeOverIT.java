@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import apidrive.DocumentedCommands;
 import apidrive.app.failover.SavedGroup;
 import apidrive.cluster.failover.Roster;
+import apidrive.directory.sync.DataFingerprint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,11 +41,13 @@ class TakeOverIT {
     @Test
     void a_running_standby_takes_over_when_two_of_three_are_lost() throws Exception {
         Machine primary = new Machine(folder, machines).withEmbeddedDirectory().start();
+        String fingerprint = dataFingerprint(primary);
         Machine survivor = primary.joiner().start();
         Machine third = primary.joiner().start();
         awaitStandbys(survivor, 2);
         replacePasswordsUnderLoad(survivor);
         primary.put("kept");
+        assertThat(dataFingerprint(survivor)).as("after the promotion that begins a group").isEqualTo(fingerprint);
         assertThatThrownBy(() -> takeOver(survivor, true)).hasMessageContainingAll(primary.url(), third.url());
         third.stop();
         primary.stop();
@@ -54,6 +57,7 @@ class TakeOverIT {
         assertThat(survivor.runWar(DocumentedCommands.blocks("restoring.md").get(2) + " --yes")).contains("epoch 2");
 
         survivor.awaitFile("kept");
+        assertThat(dataFingerprint(survivor)).isNotEqualTo(fingerprint);
         await().until(() -> survivor.web().put(PUBLIC + "later", BYTES, SECRET).status() / 100 == 2);
         primary.startUnchecked();
         assertThat(primary.web().get(PUBLIC + "kept").status()).isEqualTo(503);
@@ -84,6 +88,10 @@ class TakeOverIT {
         try (Stream<Path> files = Files.list(next.data)) {
             assertThat(files).anyMatch(file -> file.getFileName().toString().startsWith("directory-replaced-"));
         }
+    }
+
+    private static String dataFingerprint(Machine machine) {
+        return machine.command(tool -> tool.out().print(new DataFingerprint(tool.location().database()).current()));
     }
 
     private static void replacePasswordsUnderLoad(Machine machine) throws IOException {
