@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.admin.drive.ChangeLogResource;
 import apidrive.api.admin.drive.FileAdminResource;
+import apidrive.api.dav.DavMethods;
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.dav.DavQueries;
 import apidrive.api.files.ChangesHandler;
@@ -146,9 +147,13 @@ final class DriveModule implements AutoCloseable {
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesParts(drives, new Catalog(database),
                 new Annotations(directory, database), shares, context.spaces(), new Accounts(database),
                 network::slots, pieces.spaces(), pieces.mover(), responder, access.authenticator()));
+        DavMethods dav = new DavMethods(drives,
+                new DavQueries(directory, new Resources(database), context.spaces(), shares, access.policies()),
+                responder);
         this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                 dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
-                s3(database, isReady), dav(database, shares), new SyncModule(context, access).protocol());
+                s3(database, isReady), new DavProtocol(dav, access.authenticator()),
+                new SyncModule(context, access, directory, drives, dav, responder).protocol());
 
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
@@ -221,11 +226,5 @@ final class DriveModule implements AutoCloseable {
                 .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));
         return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock(), isReady);
-    }
-
-    private Protocol dav(Database database, Shares shares) {
-        DavQueries queries =
-                new DavQueries(directory, new Resources(database), context.spaces(), shares, access.policies());
-        return new DavProtocol(drives, queries, responder, access.authenticator());
     }
 }

@@ -2,26 +2,31 @@ package apidrive.app;
 
 import java.util.List;
 
+import apidrive.api.dav.DavMethods;
 import apidrive.api.sync.ServerRoutes;
 import apidrive.api.sync.SyncProtocol;
 import apidrive.api.sync.UserRoutes;
+import apidrive.api.sync.files.FileProperties;
+import apidrive.api.sync.files.Listings;
+import apidrive.api.sync.files.TreeRoutes;
 import apidrive.common.sql.Database;
+import apidrive.directory.Directory;
+import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.Profiles;
+import apidrive.http.Drives;
+import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Protocol;
 
 /** The part of a node that serves the sync apps. */
-final class SyncModule {
-    private final Database database;
-    private final AccessModule access;
-
-    SyncModule(NodeContext context, AccessModule access) {
-        this.database = context.directoryDatabase();
-        this.access = access;
-    }
-
+record SyncModule(NodeContext context, AccessModule access, Directory directory, Drives drives, DavMethods dav,
+        ObjectResponder responder) {
     Protocol protocol() {
+        Database database = context.directoryDatabase();
+        Listings listings = new Listings(List.of(
+                new FileProperties(new DataFingerprint(database))));
         return new SyncProtocol(List.of(
                 new ServerRoutes(),
-                new UserRoutes(new Profiles(database))), access.authenticator());
+                new UserRoutes(new Profiles(database)),
+                new TreeRoutes(database, dav, listings, drives, responder)), access.authenticator());
     }
 }

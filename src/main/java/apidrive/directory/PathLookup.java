@@ -39,6 +39,9 @@ public final class PathLookup {
     private static final String PATH = """
             SELECT path FROM directory.space JOIN directory.entry USING (space) %s
              WHERE name = ? AND entry = ?""".formatted(WITH_PATH);
+    private static final String PATHS = """
+            SELECT (SELECT name FROM directory.space WHERE space = entry.space), path FROM directory.entry %s
+             WHERE entry = ?""".formatted(WITH_PATH);
 
     /**
      * The existing entries along a path.
@@ -153,6 +156,11 @@ public final class PathLookup {
             throw FILE_NOT_FOUND.because("there is no file or folder with this id");
         }
         return path.get();
+    }
+
+    /** Returns the paths of the entries with this number, in all spaces and outside the trash. Checks no rights. */
+    public static List<FilePath> pathsOf(Connection connection, long id) throws SQLException {
+        return Sql.rows(connection, PATHS, row -> FilePath.parse(row.getString(1), row.getString(2)), id);
     }
 
     public static RuntimeException notFound(FilePath path) {

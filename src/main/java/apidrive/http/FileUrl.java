@@ -39,7 +39,11 @@ public final class FileUrl {
 
     /** Reads {@code space/path}, which is percent-encoded. Throws MALFORMED. */
     public static FilePath parse(String encoded) {
-        String path = decoded(encoded);
+        return parseDecoded(decoded(encoded));
+    }
+
+    /** Reads {@code space/path}. Throws MALFORMED. */
+    public static FilePath parseDecoded(String path) {
         int slash = path.indexOf('/');
         return slash < 0 ? FilePath.parse(path, "")
                 : FilePath.parse(path.substring(0, slash), path.substring(slash + 1));

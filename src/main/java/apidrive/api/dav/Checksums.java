@@ -24,8 +24,8 @@ import org.w3c.dom.Element;
  * Checks an upload against ownCloud's header {@code OC-Checksum}, and writes the property {@code oc:checksums}. Both
  * have the form {@code SHA1:hex MD5:hex}. As in ownCloud, an unknown algorithm is ignored. For one request.
  */
-final class Checksums {
-    private static final String HEADER = "OC-Checksum";
+public final class Checksums {
+    public static final String HEADER = "OC-Checksum";
     private static final String NAMESPACE = "http://owncloud.org/ns";
     private static final String ADLER32 = "ADLER32";
     /** The names in Java of the algorithms other than Adler-32. */
@@ -57,12 +57,16 @@ final class Checksums {
     }
 
     static Element property(FileVersion version, Xml xml) {
-        ObjectDigests digests = version.object().digests();
         Element checksums = xml.elementIn(NAMESPACE, "oc:checksums");
-        String known = Stream.of(digests.sha1().map("SHA1:"::concat), version.md5().map("MD5:"::concat),
-                digests.sha256().map("SHA256:"::concat)).flatMap(Optional::stream).collect(Collectors.joining(" "));
-        checksums.appendChild(xml.elementIn(NAMESPACE, "oc:checksum")).setTextContent(known);
+        checksums.appendChild(xml.elementIn(NAMESPACE, "oc:checksum")).setTextContent(known(version));
         return checksums;
+    }
+
+    /** Returns the checksums that are known of a version; an empty text if there are none. */
+    public static String known(FileVersion version) {
+        ObjectDigests digests = version.object().digests();
+        return Stream.of(digests.sha1().map("SHA1:"::concat), version.md5().map("MD5:"::concat),
+                digests.sha256().map("SHA256:"::concat)).flatMap(Optional::stream).collect(Collectors.joining(" "));
     }
 
     void update(byte[] bytes, int offset, int length) {

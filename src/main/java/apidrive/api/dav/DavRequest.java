@@ -25,7 +25,7 @@ import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.header.DepthHeader;
 
 /** A WebDAV request: its caller, path, headers and conditions. Methods throw MALFORMED. */
-final class DavRequest {
+public final class DavRequest {
     static final String METHODS =
             "OPTIONS, GET, HEAD, PUT, DELETE, MKCOL, COPY, MOVE, PROPFIND, PROPPATCH, LOCK, UNLOCK";
 
@@ -37,10 +37,11 @@ final class DavRequest {
     private final Drive drive;
     private final Map<FilePath, IfHeader.State> states = new HashMap<>();
 
-    DavRequest(HttpServletRequest http, Caller caller, Drives drives, DavQueries queries) {
+    DavRequest(HttpServletRequest http, Caller caller, DavUrls urls, FilePath path, Drives drives,
+            DavQueries queries) {
         this.http = http;
-        this.urls = DavUrls.of(http);
-        this.path = DavUrls.requestPath(http);
+        this.urls = urls;
+        this.path = path;
         this.ifHeader = IfHeader.parse(header(DavConstants.HEADER_IF).orElse(""), path, urls);
         this.tree = new DavTree(queries, caller.withLockTokens(ifHeader.tokens()));
         this.drive = drives.of(tree.caller(), http);
@@ -58,7 +59,7 @@ final class DavRequest {
         return tree;
     }
 
-    Drive drive() {
+    public Drive drive() {
         return drive;
     }
 
@@ -72,7 +73,7 @@ final class DavRequest {
     }
 
     /** The path as the client wrote it; that of a folder may lack its slash. */
-    FilePath path() {
+    public FilePath path() {
         return path;
     }
 
@@ -103,8 +104,7 @@ final class DavRequest {
     }
 
     FilePath destination() {
-        return header(DavConstants.HEADER_DESTINATION).flatMap(urls::path)
-                .orElseThrow(() -> MALFORMED.because("Destination must be a URL below " + urls.base() + "/"));
+        return urls.toPath().apply(urls.destinationText(http));
     }
 
     /** Checks the If header against the current ETags and locks. Throws PRECONDITION_FAILED if it is false. */

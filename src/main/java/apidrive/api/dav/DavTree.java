@@ -20,6 +20,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.Rights;
 import apidrive.directory.share.Share;
 
 /**
@@ -114,6 +115,7 @@ record DavTree(DavQueries queries, Caller caller) {
     }
 
     private static Resource virtual(FilePath folder) {
-        return new Resource(folder, NO_DATE, Optional.empty(), Map.of(), List.of(), Optional.empty(), true);
+        return new Resource(folder, 0, Rights.NONE, NO_DATE, Optional.empty(), Map.of(), List.of(), Optional.empty(),
+                true, false);
     }
 }

@@ -8,7 +8,7 @@ import apidrive.directory.dav.Resource;
 import apidrive.directory.log.FolderTotal;
 
 /** The entity tags of WebDAV: the first digits of a file's SHA-256 or composite hash, or the tag of a folder. */
-final class EntityTags {
+public final class EntityTags {
     /** The test suite litmus limits its If header to 200 bytes, which is too short for all 64 digits. */
     private static final int DIGITS = 48;
 
@@ -16,7 +16,7 @@ final class EntityTags {
     }
 
     /** Returns the tag of a file, or of a folder that was read with its total. */
-    static Optional<String> find(Resource resource) {
+    public static Optional<String> find(Resource resource) {
         return resource.version().map(EntityTags::of).or(() -> resource.total().map(FolderTotal::entityTag));
     }
 

@@ -18,6 +18,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
@@ -49,20 +50,31 @@ record FileMethods(Directory directory, ObjectResponder responder) {
 
     Answer put(DavRequest request) throws IOException {
         FilePath path = request.path();
-        Optional<Resource> existing = request.tree().findVisible(path);
-        if (existing.isEmpty()) {
-            request.tree().requireParent(path);
-        }
-        if (existing.map(Resource::path).orElse(path).isFolder()) {
-            throw request.notAllowed("PUT cannot write a folder");
-        }
+        requireFile(request);
         UploadRequest sent = UploadRequest.of(request.http(), "");  // the path gives the name
-        PutBody body = new PutBody(request.http());
+        PutBody body = PutBody.of(request.http());
         Upload upload = new Upload(body, body.length(), label(sent.label(), path), Map.of(),
                 UploadPreconditions.ofSha256(sent.condition().expected()), StatProperties.read(request.http()));
-        WrittenVersion written = request.drive().write(path, upload, request.condition(path));
-        Answer answer = Answer.of(written.isNew() ? 201 : 204).with("ETag", EntityTags.of(written.version()));
-        return upload.stat().modifiedAt().isPresent() ? answer.with(StatProperties.MTIME, "accepted") : answer;
+        return written(request.drive().write(path, upload, request.condition(path)), upload.stat());
+    }
+
+    /** Checks that the request's path is a file, or a free name in a folder that exists. */
+    static void requireFile(DavRequest request) {
+        Optional<Resource> existing = request.tree().findVisible(request.path());
+        if (existing.isEmpty()) {
+            request.tree().requireParent(request.path());
+        }
+        if (existing.map(Resource::path).orElse(request.path()).isFolder()) {
+            throw request.notAllowed("PUT cannot write a folder");
+        }
+    }
+
+    /** The answer to a PUT. The sync apps read the tag from a header that no proxy changes. */
+    static Answer written(WrittenVersion written, FileStat sent) {
+        String tag = EntityTags.of(written.version());
+        Answer answer = Answer.of(written.isNew() ? 201 : 204).with("ETag", tag).with("OC-ETag", tag)
+                .with("OC-FileId", written.file().entry().orElseThrow());
+        return sent.modifiedAt().isPresent() ? answer.with(StatProperties.MTIME, "accepted") : answer;
     }
 
     /** Stores an empty content for the request's path; {@code commit} then adds the file. */
@@ -140,7 +152,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
     }
 
     /** Most file managers send no media type, so the name decides: the web page needs a type for its previews. */
-    private static Label label(Label sent, FilePath path) {
+    static Label label(Label sent, FilePath path) {
         return new Label(MediaTypes.declaredOrOfName(sent.mediaType(), path.name()), Optional.of(path.name()),
                 sent.headers());
     }

@@ -3,6 +3,8 @@ package apidrive.api.dav;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
 
 import apidrive.common.wire.HashingStream;
 import apidrive.http.LazyBody;
@@ -13,25 +15,36 @@ import jakarta.servlet.http.HttpServletRequest;
  * of bytes arrives, as behind a proxy that drops such bodies, reading throws MALFORMED and the file is unchanged.
  * Reading throws DIGEST_MISMATCH if the bytes do not match their {@link Checksums}.
  */
-final class PutBody extends HashingStream {
+public final class PutBody extends HashingStream {
     private static final String EXPECTED_LENGTH = "X-Expected-Entity-Length";
 
     private final long length;
     private final Checksums checksums;
 
-    /** Throws MALFORMED. */
-    PutBody(HttpServletRequest http) {
-        super(new LazyBody(http));
-        String expected = http.getHeader(EXPECTED_LENGTH);
-        if (expected != null && !expected.matches("\\d{1,18}")) {
-            throw MALFORMED.because(EXPECTED_LENGTH + " is not a number");
-        }
+    /** Checks {@code bytes}, which need not be the body, against a length or -1, and the request's checksums. */
+    public PutBody(HttpServletRequest http, InputStream bytes, long length) {
+        super(bytes);
         this.checksums = new Checksums(http, hasher());
-        this.length = expected == null ? http.getContentLengthLong() : Long.parseLong(expected);
+        this.length = length;
+    }
+
+    /** Returns the body of a request. Throws MALFORMED. */
+    public static PutBody of(HttpServletRequest http) {
+        long length = length(http, EXPECTED_LENGTH).orElse(http.getContentLengthLong());
+        return new PutBody(http, new LazyBody(http), length);
+    }
+
+    /** Returns the number of bytes in a header; empty if the request lacks it. Throws MALFORMED. */
+    public static Optional<Long> length(HttpServletRequest http, String header) {
+        Optional<String> text = Optional.ofNullable(http.getHeader(header));
+        if (text.filter(sent -> !sent.matches("\\d{1,18}")).isPresent()) {
+            throw MALFORMED.because(header + " is not a number");
+        }
+        return text.map(Long::valueOf);
     }
 
     /** The announced length; -1 if there is none. */
-    long length() {
+    public long length() {
         return length;
     }
 

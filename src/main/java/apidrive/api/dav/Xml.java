@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
 import apidrive.http.UploadRequest;
+import com.google.common.base.Suppliers;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.Status;
@@ -44,7 +46,7 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads and writes the XML of one request. Names without a namespace are those of {@code DAV:}. Not thread-safe. */
-final class Xml {
+public final class Xml {
     static final String MEDIA_TYPE = "application/xml" + Answer.CHARSET;
     static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n";
     private static final int MAX_BYTES = 64 * 1024;
@@ -56,10 +58,10 @@ final class Xml {
     private static final Pattern NOT_IN_URI = Pattern.compile("[\\s{}|^]");  // parsers join names with these
 
     private final DocumentBuilder parser;
-    private final Transformer writer;
+    private final Supplier<Transformer> writer = Suppliers.memoize(Xml::newWriter);
     private final Document document;
 
-    Xml() {
+    public Xml() {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
             // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
@@ -72,18 +74,15 @@ final class Xml {
             factory.setCoalescing(true);
             factory.setIgnoringComments(true);
             parser = factory.newDocumentBuilder();
-            writer = TransformerFactory.newDefaultInstance().newTransformer();
-        } catch (ParserConfigurationException | TransformerException e) {
+        } catch (ParserConfigurationException e) {
             throw new IllegalStateException("Java's XML library lacks a feature", e);
         }
         parser.setErrorHandler(new DefaultHandler());  // otherwise the parser prints each error
-        writer.setOutputProperty(OutputKeys.METHOD, "xml");  // even for a property with the name html
-        writer.setOutputProperty(OutputKeys.OMIT_XML_DECLARATION, "yes");
         document = parser.newDocument();
     }
 
     /** Returns the body's root element; empty if there is no body. Throws MALFORMED and TOO_LARGE. */
-    Optional<Element> read(HttpServletRequest http, String root) throws IOException {
+    public Optional<Element> read(HttpServletRequest http, String root) throws IOException {
         UploadRequest.requireUnencoded(http);
         byte[] bytes = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_BYTES);
         if (bytes.length == 0) {
@@ -110,7 +109,7 @@ final class Xml {
     String write(Element element) {
         StringWriter text = new StringWriter();
         try {
-            writer.transform(new DOMSource(element), new StreamResult(text));
+            writer.get().transform(new DOMSource(element), new StreamResult(text));
         } catch (TransformerException e) {
             throw MALFORMED.because("an element cannot be written as XML", e);
         }
@@ -172,22 +171,33 @@ final class Xml {
     }
 
     /** Returns {@code {namespace}name}. */
-    static String name(Element element) {
+    public static String name(Element element) {
         return DomUtil.getExpandedName(element.getLocalName(), DomUtil.getNamespace(element));
     }
 
-    static boolean is(Element element, String name) {
+    public static boolean is(Element element, String name) {
         return DomUtil.matches(element, name, DavConstants.NAMESPACE);
     }
 
-    static Optional<Element> child(Element parent, String name) {
+    public static Optional<Element> child(Element parent, String name) {
         return Optional.ofNullable(DomUtil.getChildElement(parent, name, DavConstants.NAMESPACE));
     }
 
-    static List<Element> children(Element parent) {
+    public static List<Element> children(Element parent) {
         List<Element> children = new ArrayList<>();
         DomUtil.getChildren(parent).forEachRemaining(children::add);
         return children;
+    }
+
+    private static Transformer newWriter() {
+        try {
+            Transformer writer = TransformerFactory.newDefaultInstance().newTransformer();
+            writer.setOutputProperty(OutputKeys.METHOD, "xml");  // even for a property with the name html
+            writer.setOutputProperty(OutputKeys.OMIT_XML_DECLARATION, "yes");
+            return writer;
+        } catch (TransformerException e) {
+            throw new IllegalStateException("Java's XML library cannot write", e);
+        }
     }
 
     private Document parse(byte[] bytes) {

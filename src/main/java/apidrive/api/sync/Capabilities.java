@@ -17,8 +17,8 @@ final class Capabilities {
         return new Document()
                 .with("core", new Document().with("pollinterval", POLL_INTERVAL.toMillis())
                         .with("webdav-root", "remote.php/webdav"))
-                .with("checksums", new Document().with("supportedTypes", List.of("SHA256", "MD5", "SHA1", "ADLER32"))
-                        .with("preferredUploadType", "SHA256"))
+                .with("checksums", new Document().with("supportedTypes", List.of("SHA1", "SHA256", "MD5", "ADLER32"))
+                        .with("preferredUploadType", "SHA1"))
                 .with("dav", dav())
                 .with("files", files());
     }

@@ -10,18 +10,23 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Lock;
 import apidrive.directory.log.FolderTotal;
+import apidrive.directory.right.Rights;
 
 /**
  * A file or folder as WebDAV shows it.
  *
- * @param version    the current version of a file; empty for a folder
- * @param properties its {@link DeadProperties}
- * @param locks      the locks that cover it
- * @param total      what a folder contains, if the caller may see all of it
- * @param isCurrent  false if the total may lack changes that were committed before the request
+ * @param id           the number of its entry, which stays the same when it is moved or written
+ * @param rights       the caller's rights to it
+ * @param version      the current version of a file; empty for a folder
+ * @param properties   its {@link DeadProperties}
+ * @param locks        the locks that cover it
+ * @param total        what a folder contains, if the caller may see all of it
+ * @param isCurrent    false if the total may lack changes that were committed before the request
+ * @param isBesideFile whether it is a folder in a listing that also has a file of its name
  */
-public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> version,
-        Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total, boolean isCurrent) {
+public record Resource(FilePath path, long id, Rights rights, Instant createdAt, Optional<FileVersion> version,
+        Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total, boolean isCurrent,
+        boolean isBesideFile) {
     public Instant modifiedAt() {
         return version.map(FileVersion::modifiedAt).orElse(createdAt);
     }

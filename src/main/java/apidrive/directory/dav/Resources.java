@@ -2,6 +2,7 @@ package apidrive.directory.dav;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,6 +28,7 @@ import apidrive.directory.PathState;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
 
 /** Reads files and folders together with their WebDAV properties and locks. Thread-safe. */
 public final class Resources {
@@ -34,7 +36,11 @@ public final class Resources {
     private static final String CHILDREN = """
             SELECT page.key, page.created_at,
                    COALESCE((SELECT properties::text FROM directory.dead_properties
-                              WHERE space = page.space AND entry = page.entry), '{}'), current.*, total.*
+                              WHERE space = page.space AND entry = page.entry), '{}'), page.entry,
+                   page.version IS NULL AND (SELECT true FROM directory.entry
+                                              WHERE space = page.space AND parent = page.parent
+                                                AND key = left(page.key, -1) AND key <> '') AS is_beside_file,
+                   current.*, total.*, granted.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?) AS page
               LEFT JOIN LATERAL (
@@ -42,6 +48,13 @@ public final class Resources {
                     WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
                     LIMIT 1) AS current ON true
               %s
+             CROSS JOIN LATERAL (
+                   SELECT bool_or(may_see) AS may_see, bool_or(may_read) AS may_read, bool_or(may_add) AS may_add,
+                          bool_or(may_change) AS may_change, bool_or(may_delete) AS may_delete
+                     FROM unnest(?::text[]) AS own (subject), LATERAL (
+                          SELECT * FROM directory.right
+                           WHERE space = page.space AND entry = page.entry AND subject = own.subject
+                             AND (ends_at IS NULL OR ends_at > now()) OFFSET 0) AS given) AS granted
              ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS, FolderTotal.JOIN);
     /** Hashes of the keys in a folder that have locks. The locks themselves can have megabytes. */
     private static final String LOCKED = """
@@ -120,14 +133,16 @@ public final class Resources {
             List<Lock> above = state.hasLocks() ? LockRows.covering(connection, found.space(), folder) : List.of();
             Set<Digest> locked = !state.hasLocks() ? Set.of() : Set.copyOf(Sql.rows(connection, LOCKED,
                     row -> Digest.ofBytes(row.getBytes(1)), folder.toString(), found.space(), folder.toString()));
+            Array subjects = found.inherited().equals(Rights.ALL) ? connection.createArrayOf("text", new String[0])
+                    : caller.subjects(connection);
             PageBuilder<Resource> page = new PageBuilder<>(PageLimit.STREAMED, Resource::textBytes);
             return page.read(connection, CHILDREN, row -> {
                 FilePath path = folder.child(row.getString(1));
                 boolean isLocked = !locked.isEmpty()
                         && locked.contains(Digest.of(path.key().getBytes(StandardCharsets.UTF_8)));
-                return child(row, path, isLocked ? LockRows.covering(connection, found.space(), path) : above,
-                        isCurrent);
-            }, found.space(), found.last(), after, page.wanted());
+                return child(row, path, found.inherited(),
+                        isLocked ? LockRows.covering(connection, found.space(), path) : above, isCurrent);
+            }, found.space(), found.last(), after, page.wanted(), subjects);
         });
     }
 
@@ -135,16 +150,16 @@ public final class Resources {
         Found found = details.state().found();
         List<Lock> locks = !details.state().hasLocks() ? List.of()
                 : database.inSnapshot(connection -> LockRows.covering(connection, found.space(), found.path()));
-        return new Resource(found.path(), details.createdAt(), details.state().version(), details.properties(), locks,
-                details.shownTotal(), details.isCurrent());
+        return new Resource(found.path(), found.last(), found.rights(), details.createdAt(), details.state().version(),
+                details.properties(), locks, details.shownTotal(), details.isCurrent(), false);
     }
 
-    private static Resource child(ResultSet row, FilePath path, List<Lock> locks, boolean isCurrent)
+    private static Resource child(ResultSet row, FilePath path, Rights inherited, List<Lock> locks, boolean isCurrent)
             throws SQLException {
-        return new Resource(path, Instants.instant(row, 2),
+        return new Resource(path, row.getLong("entry"), inherited.or(Rights.of(row)), Instants.instant(row, 2),
                 path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name())),
                 FileRows.metadata(row.getString(3)), LockRows.covering(locks, path),
                 path.isFolder() ? Optional.of(FolderTotal.of(row).withNewTagUnless(isCurrent)) : Optional.empty(),
-                isCurrent);
+                isCurrent, row.getBoolean("is_beside_file"));
     }
 }

@@ -141,7 +141,7 @@ class RightsTableTest {
                     sign-in | PROPPATCH ~, LOCK ~, UNLOCK ~""".replace("~", "/dav/public/{id}")),
             ProtocolName.SYNC, rows("""
                     nothing | GET /status.php, GET /index.php/204, GET /ocs/v1.php/cloud/capabilities
-                    account | GET /ocs/v2.php/cloud/user"""),
+                    account | GET /ocs/v2.php/cloud/user, HEAD /remote.php/dav, GET /remote.php/webdav/"""),
             ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             ProtocolName.SOS_BLOB,

@@ -1,0 +1,112 @@
+package apidrive.api.sync.files;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import apidrive.api.dav.Checksums;
+import apidrive.api.dav.EntityTags;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.sync.UserRoutes;
+import apidrive.directory.FileVersion;
+import apidrive.directory.dav.Resources;
+import apidrive.directory.log.FolderTotal;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.sync.DataFingerprint;
+import apidrive.directory.sync.Mount;
+import apidrive.directory.sync.TreeEntry;
+import apidrive.http.HttpDate;
+import com.google.common.base.Suppliers;
+
+/** The properties that an app needs to keep a folder in sync. */
+public record FileProperties(DataFingerprint fingerprint) implements PropertySource {
+    @Override
+    public Map<String, Property> properties(TreeRequest request) {
+        Map<String, Optional<Resources.Quota>> quotas = new HashMap<>();
+        Function<TreeEntry, Optional<Resources.Quota>> quota =
+                entry -> quotas.computeIfAbsent(entry.resource().path().space(), request.tree()::quota);
+        // Read after the first entry, so restored files never come with the value from before the restore. A new
+        // account with the name of a deleted one lacks its files too.
+        Supplier<String> history =
+                Suppliers.memoize(() -> fingerprint.current() + "-" + request.tree().caller().account().orElseThrow());
+        return Map.ofEntries(
+                always("d:resourcetype", entry -> entry.isFolder() ? XmlElement.of("d:collection") : ""),
+                always("d:displayname", TreeEntry::name),
+                always("d:getlastmodified", entry -> HttpDate.of(entry.modifiedAt())),
+                always("d:creationdate", entry -> entry.resource().createdAt().truncatedTo(ChronoUnit.SECONDS)),
+                always("d:getetag", FileProperties::entityTag),
+                ofFile("d:getcontentlength", version -> version.object().size()),
+                ofFile("d:getcontenttype", version -> version.object().label().mediaType()),
+                ofFolder("d:quota-used-bytes",
+                        entry -> quota.apply(entry).map(Resources.Quota::used).orElse(size(entry))),
+                ofFolder("d:quota-available-bytes",
+                        entry -> quota.apply(entry).map(Resources.Quota::available).orElse(UserRoutes.UNLIMITED)),
+                always("oc:id", entry -> entry.resource().id()),
+                always("oc:fileid", entry -> entry.resource().id()),
+                always("oc:size", FileProperties::size),
+                always("oc:permissions", entry -> permissions(entry, request.tree().caller())),
+                ofFolder("oc:data-fingerprint", entry -> history.get()),
+                always("oc:owner-id", entry -> entry.resource().path().space()),
+                always("oc:owner-display-name", entry -> entry.resource().path().space()),
+                ofFile("oc:checksums", version -> XmlElement.of("oc:checksum").withText(Checksums.known(version))),
+                ofFile("nc:upload_time", version -> version.storedAt().getEpochSecond()),
+                always("nc:mount-type", FileProperties::mountType));
+    }
+
+    /** A folder has no total only if the person cannot list it. An app would take it for empty, so this throws. */
+    static String entityTag(TreeEntry entry) {
+        return EntityTags.find(entry.resource())
+                .orElseThrow(() -> FORBIDDEN.because("you may not list '" + entry.path() + "'"));
+    }
+
+    /**
+     * The letters: S shared with the person, R may share, G read, D delete, N rename, V move, W write a file, C add a
+     * file, K add a folder. An app undoes a local change that the letters do not allow.
+     */
+    private static String permissions(TreeEntry entry, Caller caller) {
+        Rights rights = entry.resource().rights();
+        boolean isShare = entry.kind() == Mount.Kind.SHARE;
+        boolean mayDelete = rights.has(Right.DELETE) && !entry.isFixed();
+        boolean mayRename = rights.has(Right.CHANGE) && !entry.isFixed();
+        return letters("S", isShare) + letters("R", !isShare && !caller.limit().isLimited())
+                + letters("G", rights.has(Right.READ)) + letters("D", mayDelete) + letters("N", mayRename)
+                + letters("V", mayRename && mayDelete && rights.has(Right.READ))
+                + (entry.isFolder() ? letters("CK", rights.has(Right.ADD)) : letters("W", rights.has(Right.CHANGE)));
+    }
+
+    private static String letters(String letters, boolean areGiven) {
+        return areGiven ? letters : "";
+    }
+
+    private static String mountType(TreeEntry entry) {
+        return switch (entry.kind()) {
+            case OWN -> "";
+            case GROUP -> "group";
+            case SHARE -> "shared";
+        };
+    }
+
+    private static long size(TreeEntry entry) {
+        return entry.resource().version().map(version -> version.object().size())
+                .or(() -> entry.resource().total().map(FolderTotal::bytes)).orElse(0L);
+    }
+
+    private static Map.Entry<String, Property> always(String name, Function<TreeEntry, Object> value) {
+        return Map.entry(name, entry -> Optional.of(value.apply(entry)));
+    }
+
+    private static Map.Entry<String, Property> ofFile(String name, Function<FileVersion, Object> value) {
+        return Map.entry(name, entry -> entry.resource().version().map(value));
+    }
+
+    private static Map.Entry<String, Property> ofFolder(String name, Function<TreeEntry, Object> value) {
+        return Map.entry(name, entry -> Optional.of(entry).filter(TreeEntry::isFolder).map(value));
+    }
+}

@@ -1,0 +1,128 @@
+package apidrive.api.sync.files;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+
+import apidrive.api.dav.Checksums;
+import apidrive.api.dav.DavMethods;
+import apidrive.api.dav.DavRequest;
+import apidrive.api.sync.SyncCall;
+import apidrive.api.sync.SyncRoutes;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
+import apidrive.directory.FileVersion;
+import apidrive.directory.right.Right;
+import apidrive.directory.sync.TreeEntry;
+import apidrive.http.Answer;
+import apidrive.http.Drives;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.route.Route;
+import apidrive.object.read.OpenObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+
+/** WebDAV on the tree of the signed-in person. */
+public record TreeRoutes(Database database, DavMethods dav, Listings listings, Drives drives,
+        ObjectResponder responder) implements SyncRoutes {
+    private static final String OVERWRITE = "Overwrite";
+
+    @Override
+    public Map<String, Route> routes() {
+        return Map.of(TreeRequest.FILES + "/*", this::files, TreeRequest.WITHOUT_NAME + "/*", this::files,
+                "/remote.php/dav", this::top, "/remote.php/dav/", this::top);
+    }
+
+    /** The phones ask here whether their password works. */
+    private Answer top(SyncCall call) throws IOException {
+        if (call.http().getMethod().equals("OPTIONS")) {
+            return DavMethods.options();
+        }
+        TreeRequest.of(call, database);
+        call.requireMethod("GET", "HEAD", "PROPFIND");
+        return !call.http().getMethod().equals("PROPFIND") ? Answer.of(200)
+                : Multistatus.answer(Multistatus.ofPropfind(call.http()).folder(call.root() + "/remote.php/dav/"));
+    }
+
+    private Answer files(SyncCall call) throws IOException {
+        HttpServletRequest http = call.http();
+        if (http.getMethod().equals("OPTIONS")) {
+            return DavMethods.options();
+        }
+        TreeRequest request = TreeRequest.of(call, database);
+        if (call.path().startsWith(TreeRequest.FILES)) {
+            request.requireOwn(TreeRequest.FILES);
+        }
+        String path = request.urls().requestText(http);
+        return switch (http.getMethod()) {
+            case "PROPFIND" -> listings.propfind(request, path);
+            case "GET", "HEAD" -> download(request, request.tree().get(path));
+            case "PUT" -> dav.answer(upload(dav, request, path));
+            case "MKCOL" -> change(request, path).with("OC-FileId", request.tree().get(path).resource().id());
+            case "DELETE" -> change(request, requireMovable(request, path));
+            case "MOVE" -> transfer(request, requireMovable(request, path));
+            case "COPY" -> transfer(request, path);
+            default -> change(request, path);
+        };
+    }
+
+    /** Returns the request that writes a file, after creating the folders above it if the app asks for that. */
+    static DavRequest upload(DavMethods dav, TreeRequest request, String path) {
+        DavRequest upload = dav.request(request.http(), request.tree().caller(), request.urls(),
+                request.tree().resolve(path));
+        if ("1".equals(request.http().getHeader("X-NC-WebDAV-Auto-Mkcol")) && !request.tree().isFixed(path)) {
+            upload.drive().createFolder(upload.path().parent());
+        }
+        return upload;
+    }
+
+    /** Sends the stored bytes. With a Content-Encoding from S3, an app would decode them, and so keep another file. */
+    private Answer download(TreeRequest request, TreeEntry entry) {
+        String tag = FileProperties.entityTag(entry);
+        if (entry.isFolder()) {
+            return Answer.of(200).with("ETag", tag);
+        }
+        FileVersion file = entry.resource().version().orElseThrow();
+        entry.resource().rights().require(entry.resource().path(), Right.READ);
+        Map<String, String> fields = new HashMap<>(Map.of("OC-ETag", tag, "OC-FileId", "" + entry.resource().id()));
+        file.object().digests().sha1().ifPresent(sha1 -> fields.put(Checksums.HEADER, "SHA1:" + sha1));
+        file.object().digests().sha256().ifPresent(sha256 -> fields.put(Checksums.HEADER, "SHA256:" + sha256));
+        OpenObject bytes = drives.of(request.tree().caller(), request.http()).open(entry.resource().path(), file);
+        return responder.of(bytes, tag, file.object().label(), entry.modifiedAt(), fields, request.http())
+                .without(Label.CONTENT_ENCODING);
+    }
+
+    /**
+     * Unlike in RFC 4918 §10.6, a destination is replaced only if the request says so. The desktop app never does, and
+     * does not expect that another client has just taken the name.
+     */
+    private Answer transfer(TreeRequest request, String path) throws IOException {
+        String destination = request.urls().destinationText(request.http());
+        if (request.tree().isFixed(destination) && request.tree().resolve(destination).isFolder()) {
+            throw FORBIDDEN.because("'" + destination + "' belongs to a group or was shared, and cannot be replaced");
+        }
+        HttpServletRequest careful = new HttpServletRequestWrapper(request.http()) {
+            @Override
+            public String getHeader(String name) {
+                String value = super.getHeader(name);
+                return value == null && name.equalsIgnoreCase(OVERWRITE) ? "F" : value;
+            }
+        };
+        return dav.answer(dav.request(careful, request.tree().caller(), request.urls(), request.tree().resolve(path)));
+    }
+
+    private Answer change(TreeRequest request, String path) throws IOException {
+        return dav.answer(dav.request(request.http(), request.tree().caller(), request.urls(),
+                request.tree().resolve(path)));
+    }
+
+    private static String requireMovable(TreeRequest request, String path) {
+        if (request.tree().isFixed(path)) {
+            throw FORBIDDEN.because("your top folder, the folder of a group, and what was shared with you cannot be "
+                    + "deleted, renamed or moved here; to stop syncing one, uncheck it in the app's settings");
+        }
+        return path;
+    }
+}

@@ -1,0 +1,45 @@
+package apidrive.directory.sync;
+
+import java.time.Instant;
+
+import apidrive.common.name.FileName;
+import apidrive.directory.log.FolderTotal;
+
+/**
+ * A space or a share that a {@link PersonalTree} includes.
+ *
+ * @param entry the number of its top folder, or of the shared file or folder
+ * @param key   the key of that entry; a slash for the top folder of a space
+ */
+public record Mount(Kind kind, String space, long entry, String key, Instant createdAt, boolean isEncrypted,
+        FolderTotal total) {
+    /** Why the person has the files. */
+    public enum Kind { OWN, GROUP, SHARE }
+
+    private static final String OF_GROUP = " (group";
+    private static final String OF_SHARE = " (from ";
+
+    /** Whether a name at the top of a tree has the form that {@link #name} gives. */
+    static boolean mayHaveName(String name) {
+        return name.contains(OF_GROUP) || name.contains(OF_SHARE);
+    }
+
+    boolean isFolder() {
+        return key.endsWith("/");
+    }
+
+    /**
+     * Returns a name for the top of a tree, such as {@code team (group)} or {@code Plan (from ada).odt}. The mark is
+     * always there. So the name never passes between this and an own folder, which would send the files that an app
+     * has not uploaded yet to other people; and nobody can share a folder with the name that a phone uploads to.
+     *
+     * @param attempt 0, or the number of the names that were taken
+     */
+    String name(int attempt) {
+        String mark = (kind == Kind.GROUP ? OF_GROUP : OF_SHARE + space) + (" " + entry).repeat(attempt) + ")";
+        if (key.equals("/")) {
+            return (kind == Kind.GROUP ? space : "All files") + mark;
+        }
+        return isFolder() ? key.substring(0, key.length() - 1) + mark : FileName.marked(key, mark);
+    }
+}

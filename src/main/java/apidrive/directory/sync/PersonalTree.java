@@ -1,0 +1,202 @@
+package apidrive.directory.sync;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.dav.Resource;
+import apidrive.directory.dav.Resources;
+import apidrive.directory.log.FolderTotal;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import com.google.common.base.Suppliers;
+
+/**
+ * The one tree that a sync app shows to a person: their own space, with a folder at its top for each group, and a file
+ * or folder for each share. Encrypted spaces are left out. For a credential that is limited to a folder, the tree is
+ * that folder. Paths in the tree are those of {@link TreeEntry}, but that of a folder may lack its slash.
+ *
+ * <p>For one request; not thread-safe. Methods throw MALFORMED for an invalid path.
+ */
+public final class PersonalTree {
+    /** The name of a folder that has the name of a file beside it, which only S3 allows. */
+    private static final Pattern BESIDE_FILE = Pattern.compile("(.+) \\(folder (\\d{1,18})\\)", Pattern.DOTALL);
+
+    /** Receives the entries of a listing. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(TreeEntry entry) throws IOException;
+    }
+
+    /** Where a path of the tree leads. */
+    private record Place(FilePath path, Mount.Kind kind, boolean isFixed) {
+    }
+
+    private final Database database;
+    private final Resources resources;
+    private final Caller caller;
+    private final FilePath top;
+    private final boolean hasMounts;
+    private Mounts mounts;  // null until it is needed
+
+    /** {@code caller} has an account. An administrator gets only the rights of a person. */
+    public PersonalTree(Database database, Caller caller) {
+        this.database = database;
+        this.resources = new Resources(database);
+        this.caller = caller.withoutAdministration();
+        this.top = caller.limit().path().orElse(FilePath.parse(caller.name(), ""));
+        this.hasMounts = caller.limit().folder().isEmpty();
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Returns the path on the drive, which need not exist. */
+    public FilePath resolve(String path) {
+        return place(path).path();
+    }
+
+    /** Whether the path {@linkplain TreeEntry#isFixed is fixed}. */
+    public boolean isFixed(String path) {
+        return place(path).isFixed();
+    }
+
+    /**
+     * Returns a file or folder. The tag of a folder includes all changes that were committed before the call. Throws
+     * FILE_NOT_FOUND.
+     */
+    public TreeEntry get(String path) {
+        if (path.isEmpty() && hasMounts) {
+            return new TreeEntry("", wholeTree(), Mount.Kind.OWN, true);
+        }
+        Place place = place(path);
+        Resource resource = resources.findWithTotal(place.path(), caller)
+                .or(() -> place.path().isFolder() ? Optional.empty()
+                        : resources.findWithTotal(place.path().asFolder(), caller))
+                .orElseThrow(() -> FILE_NOT_FOUND.because("there is no file or folder '" + path + "'"));
+        boolean lacksSlash = resource.path().isFolder() && !path.isEmpty() && !path.endsWith("/");
+        return new TreeEntry(lacksSlash ? path + "/" : path, resource, place.kind(), place.isFixed());
+    }
+
+    /** Returns the file or folder with this {@link Resource#id}; empty if the tree has none. */
+    public Optional<TreeEntry> findById(long id) {
+        return database.autocommit(connection -> PathLookup.pathsOf(connection, id)).stream()
+                .flatMap(path -> resources.findWithTotal(path, caller).flatMap(this::entry).stream()).findFirst();
+    }
+
+    /** Returns the entry for a file or folder that the caller may see; empty if it is outside the tree. */
+    public Optional<TreeEntry> entry(Resource resource) {
+        return pathOf(resource.path()).map(path -> {
+            String[] firstAndRest = path.split("/", 2);
+            Mount mount = mountsByName().get(firstAndRest[0]);
+            return mount == null ? new TreeEntry(path, resource, Mount.Kind.OWN, path.isEmpty())
+                    : new TreeEntry(path, resource, mount.kind(), mount.entry() == resource.id());
+        });
+    }
+
+    /** Returns the path in the tree for a path on the drive; empty if it is outside the tree. Checks no rights. */
+    public Optional<String> pathOf(FilePath path) {
+        if (top.contains(path)) {
+            return hasMounts && mounts().own().isEncrypted() ? Optional.empty() : Optional.of(below(top, path));
+        }
+        Supplier<List<Long>> entries = Suppliers.memoize(() ->
+                database.autocommit(connection -> PathLookup.find(connection, path, caller).entries()));
+        for (Map.Entry<String, Mount> named : mountsByName().entrySet()) {
+            Mount mount = named.getValue();
+            int depth = !mount.space().equals(path.space()) ? -1
+                    : mount.key().equals("/") ? 0 : entries.get().indexOf(mount.entry());
+            if (depth >= 0) {
+                return Optional.of(named.getKey() + (mount.isFolder() ? "/" : "") + below(path.first(depth), path));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the groups and shares of the tree, by their names at its top. */
+    public Map<String, Mount> mountsByName() {
+        return hasMounts ? mounts().byName() : Map.of();
+    }
+
+    /** Visits all that a folder from {@link #get} contains, or throws. No transaction is open while it visits. */
+    public void forEachChild(TreeEntry folder, Visitor visitor) throws IOException {
+        boolean isWholeTree = folder.path().isEmpty() && hasMounts;
+        if (!isWholeTree || !mounts().own().isEncrypted()) {
+            resources.forEachChild(folder.resource(), caller, child -> visitor.visit(
+                    new TreeEntry(folder.path() + keyOf(child), child, folder.kind(), false)));
+        }
+        if (isWholeTree) {
+            for (String name : mountsByName().keySet()) {
+                visitor.visit(get(name));
+            }
+        }
+    }
+
+    /** Returns the quota that a folder counts against; empty if there is none, or the person may not know it. */
+    public Optional<Resources.Quota> quota(String space) {
+        return resources.quota(space, caller);
+    }
+
+    private Resource wholeTree() {
+        mounts = Mounts.current(database, caller);
+        Mount own = mounts.own();
+        Rights rights = own.isEncrypted() ? new Rights(Set.of(Right.READ))
+                : caller.limit().within(top, List.of(own.entry()), Rights.ALL);
+        FolderTotal total = mounts.total();
+        return new Resource(top, own.entry(), rights, own.createdAt(), Optional.empty(), Map.of(), List.of(),
+                Optional.of(total), mounts.isCurrent(), false);
+    }
+
+    private Place place(String path) {
+        String[] firstAndRest = path.split("/", 2);
+        Mount mount = Mount.mayHaveName(firstAndRest[0]) ? mountsByName().get(firstAndRest[0]) : null;
+        if (mount == null) {
+            return new Place(descend(top, path), Mount.Kind.OWN, path.isEmpty());
+        }
+        FilePath space = FilePath.parse(mount.space(), "");
+        FilePath mounted = mount.key().equals("/") ? space
+                : database.autocommit(connection -> PathLookup.pathOf(connection, space, mount.entry(), caller));
+        String rest = firstAndRest.length > 1 ? firstAndRest[1] : "";
+        if (!mount.isFolder() && !rest.isEmpty()) {
+            throw FILE_NOT_FOUND.because("'" + firstAndRest[0] + "' is not a folder");
+        }
+        return new Place(rest.isEmpty() ? mounted : descend(mounted, rest), mount.kind(), rest.isEmpty());
+    }
+
+    private FilePath descend(FilePath folder, String relative) {
+        FilePath path = folder;
+        for (String key : FilePath.parse(folder.space(), relative).keys()) {
+            Matcher alias = BESIDE_FILE.matcher(key.replace("/", ""));
+            boolean isAlias = alias.matches() && resources.find(path.child(alias.group(1) + "/"), caller)
+                    .filter(found -> found.id() == Long.parseLong(alias.group(2))).isPresent();
+            path = path.child(isAlias ? alias.group(1) + "/" : key);
+        }
+        return path;
+    }
+
+    private Mounts mounts() {
+        if (mounts == null) {
+            mounts = new Mounts(database, caller);
+        }
+        return mounts;
+    }
+
+    private static String keyOf(Resource child) {
+        return child.isBesideFile() ? child.path().name() + " (folder " + child.id() + ")/" : child.path().key();
+    }
+
+    private static String below(FilePath folder, FilePath path) {
+        return path.toString().substring(folder.toString().length());
+    }
+}

@@ -1,0 +1,32 @@
+package apidrive.directory.sync;
+
+import java.time.Instant;
+
+import apidrive.directory.dav.Resource;
+
+/**
+ * A file or folder in a {@link PersonalTree}.
+ *
+ * @param path    below the top of the tree, without a slash at its start; that of a folder ends in one, or is empty
+ * @param kind    why the person has it
+ * @param isFixed whether it is the top of the tree, of a group or of a share, which cannot be moved or deleted there
+ */
+public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean isFixed) {
+    /** The desktop app refuses to download a file from an earlier time. */
+    private static final Instant EARLIEST = Instant.ofEpochSecond(1);
+
+    public boolean isFolder() {
+        return resource.path().isFolder();
+    }
+
+    /** The last name of the path; empty for the top. */
+    public String name() {
+        String whole = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+        return whole.substring(whole.lastIndexOf('/') + 1);
+    }
+
+    /** The time that an app gives to its copy. */
+    public Instant modifiedAt() {
+        return resource.modifiedAt().isBefore(EARLIEST) ? EARLIEST : resource.modifiedAt();
+    }
+}

@@ -1,0 +1,215 @@
+package apidrive.api.sync.files;
+
+import static apidrive.http.FileUrl.encoded;
+import static apidrive.testing.TestFiles.FILES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import apidrive.api.sync.SyncApp;
+import apidrive.app.SharedNode;
+import apidrive.app.TestNode;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The files of a sync app. Ada and Bob are in one group. */
+class TreeRoutesTest {
+    private static final String TAG = "d:getetag";
+    private static final String LETTERS = "oc:permissions";
+
+    @SharedNode
+    private static TestNode node;
+    private static TestClient admin;
+
+    private final SyncApp ada = SyncApp.invite(admin, "ada");
+    private final SyncApp bob = SyncApp.invite(admin, "bob");
+    private final String team = "team-" + ada.name();
+    private final String teamFolder = team + " (group)/";
+    private final String fromAda = " (from " + ada.name() + ")";
+
+    @BeforeAll
+    static void start() {
+        admin = TestAccounts.administrator(node);
+    }
+
+    @BeforeEach
+    void createGroup() {
+        admin.ok("POST", "/api/admin/accounts", "Name", team, "IsGroup", true);
+        Stream.of(ada, bob).forEach(one -> admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + one.name()));
+    }
+
+    @Test
+    void a_file_keeps_its_id_date_and_checksum() {
+        String sha1 = "SHA1:fe05bcdcdc4928012781a5f1a2a77cbb5398e106";
+        Reply put = ada.files().put("a.txt", "one", "X-OC-Mtime", "1600000000.5", "OC-Checksum", sha1).is(201);
+        String id = put.header("OC-FileId");
+
+        assertThat(put.header("X-OC-MTime")).isEqualTo("accepted");
+        assertThat(ada.property("a.txt", TAG)).isEqualTo(put.header("OC-ETag"));
+        assertThat(ada.property("a.txt", "oc:checksums")).contains(sha1);
+        assertThat(ada.files().get("a.txt").header("Last-Modified")).isEqualTo("Sun, 13 Sep 2020 12:26:40 GMT");
+        ada.files().put("a.txt", "two", "OC-Checksum", sha1).is(422);
+        ada.files().put("a.txt", "two", "If-Match", "\"older\"").is(412);
+        ada.files().put("a.txt", "two", "If-Match", put.header("ETag")).is(204);
+        assertThat(ada.move("a.txt", teamFolder + "b.txt")).isEqualTo(201);
+        assertThat(bob.list(teamFolder, "oc:id")).containsOnly(entry("b.txt", id));
+        assertThat(bob.browser().read(FILES + team + "/b.txt?version=1")).isEqualTo("one");
+    }
+
+    @Test
+    void a_change_gives_new_tags_to_exactly_the_folders_above_it() {
+        Stream.of("a/b/file", "c/file").forEach(path -> ada.browser().write(FILES + team + "/" + path, "one"));
+        List<String> above = List.of("", teamFolder, teamFolder + "a/", teamFolder + "a/b/");
+        String beside = bob.property(teamFolder + "c/", TAG);
+
+        for (String folder : above) {
+            String before = bob.property(folder, TAG);
+            assertThat(bob.property(folder, TAG)).isEqualTo(before);
+            ada.browser().write(FILES + team + "/a/b/file", "changed " + folder);
+            assertThat(bob.property(folder, TAG)).isNotEqualTo(before);
+        }
+        assertThat(bob.property(teamFolder + "c/", TAG)).isEqualTo(beside);
+    }
+
+    @Test
+    void the_top_gets_a_new_tag_when_a_share_or_a_group_comes_or_goes() {
+        write(ada, "above/shared/file");
+        Set<String> tags = new HashSet<>(Set.of(bob.property("", TAG)));
+
+        share("above/shared/", "read");
+        assertThat(tags.add(bob.property("", TAG))).isTrue();
+        admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + bob.name());
+        assertThat(tags.add(bob.property("", TAG))).isTrue();
+        assertThat(ada.files().status("DELETE", "above")).isEqualTo(204);
+        assertThat(tags.add(bob.property("", TAG))).isTrue();
+        assertThat(bob.list("", TAG)).isEmpty();
+    }
+
+    @Test
+    void the_letters_follow_the_rights() {
+        Stream.of("read/file", "read/inner/file", "plan.odt", "inbox/file").forEach(path -> write(ada, path));
+        write(bob, "own");
+        share("read/", "read");
+        share("read/inner/", "read", "add", "change", "delete");
+        share("plan.odt", "read", "change", "delete");
+        share("inbox/", "add");
+
+        assertThat(bob.list("", LETTERS)).containsOnly(entry("own", "RGDNVW"), entry(teamFolder, "RGCK"),
+                entry("read" + fromAda + "/", "SG"), entry("plan" + fromAda + ".odt", "SGW"));
+        assertThat(bob.list("read" + fromAda + "/", LETTERS))
+                .containsOnly(entry("file", "SG"), entry("inner/", "SGDNVCK"));
+        assertThat(bob.files().write(encoded("read" + fromAda + "/file"), "no")).isEqualTo(403);
+        assertThat(bob.files().write(encoded("plan" + fromAda + ".odt"), "yes")).isEqualTo(204);
+        assertThat(ada.files().read("plan.odt")).isEqualTo("yes");
+    }
+
+    @Test
+    void the_top_of_a_group_or_share_is_not_deleted_moved_or_replaced() {
+        Stream.of("shared/file", "plan").forEach(path -> write(ada, path));
+        Stream.of("shared/", "plan").forEach(path -> share(path, "read", "change", "delete"));
+        write(bob, "own/file");
+
+        for (String top : List.of("", teamFolder, "shared" + fromAda, "plan" + fromAda)) {
+            assertThat(bob.files().status("DELETE", encoded(top))).isEqualTo(403);
+            assertThat(bob.move(top, "renamed")).isEqualTo(403);
+            assertThat(bob.files().with("Overwrite", "T", "Destination", bob.base() + encoded(top))
+                    .status("MOVE", "own")).isEqualTo(403);
+        }
+        assertThat(ada.list("", TAG)).containsOnlyKeys("shared/", "plan", teamFolder);
+    }
+
+    @Test
+    void no_two_entries_have_the_same_name() {
+        Stream.of("a/Docs/file", "b/docs/file").forEach(path -> write(ada, path));
+        Stream.of("a/Docs/", "b/docs/").forEach(path -> share(path, "read"));
+        Stream.of(teamFolder + "own", "twin", "twin/inner").forEach(path -> write(bob, path));
+
+        Map<String, String> ids = bob.list("", "oc:id");
+
+        assertThat(ids.keySet().stream().map(name -> name.replace("/", "").toLowerCase(Locale.ROOT)))
+                .hasSize(6).doesNotHaveDuplicates();
+        ids.forEach((name, id) -> assertThat(bob.property(name.replace("/", ""), "oc:id")).isEqualTo(id));
+        assertThat(bob.list(teamFolder, TAG)).containsOnlyKeys("own");
+    }
+
+    @Test
+    void a_move_replaces_nothing_unless_it_says_so() {
+        Stream.of("a", "b", "c/file", "d/file").forEach(path -> write(ada, path));
+
+        assertThat(List.of(ada.move("a", "b"), ada.move("c", "d"))).containsOnly(412);
+        assertThat(ada.files().with("Overwrite", "T", "Destination", ada.base() + "b").status("MOVE", "a"))
+                .isEqualTo(204);
+    }
+
+    @Test
+    void a_limited_credential_syncs_only_its_folder() {
+        Stream.of("photos/a", "secret").forEach(path -> write(ada, path));
+        String password = TestAccounts.credential(ada.browser(), "app-password", "Space", ada.name(),
+                "Path", "photos/", "Access", "add");
+        SyncApp limited = new SyncApp(ada.name(), ada.browser(), ada.client().signedOut().basic(password));
+
+        assertThat(limited.list("", LETTERS)).containsOnly(entry("a", "G"));
+        assertThat(limited.files().write("b", "new")).isEqualTo(201);
+        assertThat(ada.list("photos/", TAG)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void the_tree_of_another_person_and_a_missing_folder_are_errors() {
+        write(ada, "file");
+
+        assertThat(bob.propfind(ada.base(), "1", TAG).status()).isEqualTo(404);
+        assertThat(bob.propfind(bob.base() + "missing/", "1", TAG).status()).isEqualTo(404);
+        assertThat(TestClient.of(node).status("PROPFIND", "/remote.php/dav/files//")).isEqualTo(401);
+    }
+
+    @Test
+    void a_download_has_the_stored_bytes_whatever_their_encoding() throws IOException {
+        byte[] packed = TestFiles.gzip(new byte[100]);
+        ada.browser().put(FILES + ada.name() + "/packed", packed, "Content-Encoding", "gzip").is(201);
+
+        Reply download = ada.files().get("packed");
+
+        assertThat(download.headers().map()).doesNotContainKey("Content-Encoding");
+        assertThat(download.bytes()).isEqualTo(packed);
+    }
+
+    @Test
+    void a_client_cannot_set_a_property_that_apps_obey() {
+        write(ada, "file");
+        ada.files().call("PROPPATCH", "file", """
+                <propertyupdate xmlns="DAV:"><set><prop><downloadURL xmlns="http://owncloud.org/ns">http://127.0.0.2/
+                </downloadURL></prop></set></propertyupdate>""".getBytes(UTF_8));
+
+        assertThat(ada.property("file", "oc:downloadURL")).isEmpty();
+    }
+
+    @Test
+    void an_upload_creates_its_folders_only_on_request() {
+        ada.files().put("a/b/photo.jpg", "x").is(409);
+        ada.files().put("a/b/photo.jpg", "x", "X-NC-WebDAV-Auto-Mkcol", "1").is(201);
+
+        assertThat(ada.files().call("MKCOL", "a/c", null).is(201).header("OC-FileId"))
+                .isEqualTo(ada.property("a/c", "oc:id"));
+    }
+
+    private static void write(SyncApp owner, String path) {
+        owner.browser().put(FILES + owner.name() + "/" + encoded(path), path).is(201);
+    }
+
+    private void share(String path, String... rights) {
+        TestFiles.share(ada.browser(), ada.name() + "/" + path, "With", bob.name(), "Rights", List.of(rights));
+    }
+}
