@@ -85,6 +85,7 @@ CREATE TABLE directory.credential (
     folder_space text,
     folder_path  text,
     folder_entry bigint,
+    is_device   boolean     NOT NULL DEFAULT false CHECK (NOT is_device OR kind = 'app-password'),
     CHECK (num_nulls(folder_space, folder_path, folder_entry) IN (0, 3)),
     CHECK (NOT administers OR access = 'all' AND folder_entry IS NULL),
     CHECK ((kind = 'grant') = (application IS NOT NULL AND scope IS NOT NULL AND NOT administers)),
@@ -128,6 +129,8 @@ COMMENT ON COLUMN directory.credential.folder_space IS
 COMMENT ON COLUMN directory.credential.folder_path IS 'Path of that folder when the credential was created';
 COMMENT ON COLUMN directory.credential.folder_entry IS
     'Entry of that folder; the credential works only while this entry has this path';
+COMMENT ON COLUMN directory.credential.is_device IS
+    'Whether a sync app has this app password; until the app fetches it, the hash is that of a single-use code';
 
 CREATE TABLE directory.session (
     id         uuid        NOT NULL PRIMARY KEY,

@@ -6,15 +6,17 @@ import { faceTile, icon } from '../shared/icons.js';
 import { router, errorCard, reviewNotice } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
 import { consentForm } from './consent.js';
+import { deviceConsent } from './device-consent.js';
 import { restorePlace } from './provider-trip.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
+import { devices } from './views/devices.js';
 import { review } from './views/review.js';
 import { security } from './views/security.js';
 import { storage } from './views/storage.js';
 import { webhooks } from './views/webhooks.js';
 
-const VIEWS = new Map(Object.entries({ storage, apps, webhooks, security, review }));
+const VIEWS = new Map(Object.entries({ storage, devices, apps, webhooks, security, review }));
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*)?$/i; // the only allowed redirect targets after a sign-in
 const byId = (id) => document.getElementById(id);
 
@@ -26,7 +28,7 @@ const show = router(async () => {
   if (!isSignedIn && await missingDirectory()) {
     throw new DriveUnavailable(); // a form could not work
   }
-  byId('side').hidden = !isSignedIn || ['authorize', 'provider-failed'].includes(wanted);
+  byId('side').hidden = !isSignedIn || ['authorize', 'connect', 'provider-failed'].includes(wanted);
   byId('sign-out').hidden = !isSignedIn;
   if (isPasswordLink) {
     return passwordLinkForm(wanted, startOver);
@@ -35,7 +37,11 @@ const show = router(async () => {
     return providerFailure(rest[0], isSignedIn);
   }
   if (!isSignedIn) {
-    return wanted === 'register' && session.Registration ? registrationForm(startOver) : signInForm(session, show);
+    return wanted === 'register' && session.Registration ? registrationForm(startOver)
+      : signInForm(session, show, wanted === 'connect');
+  }
+  if (wanted === 'connect') {
+    return deviceConsent(session, rest.join('/'));
   }
   if (wanted === 'authorize') {
     return consentForm(session, rest.join('/'));

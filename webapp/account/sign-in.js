@@ -9,9 +9,10 @@ import { rememberPlace, returnAddress } from './provider-trip.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 
-export async function signInForm(session, done) {
+export async function signInForm(session, done, isForDevice) {
   const providers = await send('GET', drive('storage/providers'));
-  return pageCard('Sign in', 'Keep files private, and share them with people or by link.',
+  return pageCard('Sign in', isForDevice ? 'An app asks for access to your files. Sign in, then decide.'
+    : 'Keep files private, and share them with people or by link.',
     form([
       field('Name', { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
       field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),

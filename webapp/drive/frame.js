@@ -34,6 +34,7 @@ export function setUpFrame(session) {
   byId('me').append(faceTile(name));
   byId('me').addEventListener('click', () => openMenu(byId('me'), name, [[
     page('Account and password', 'lock', '../account/#security'),
+    page('Devices', 'screen', '../account/#devices'),
     page('Apps and keys', 'key', '../account/#apps'),
     ...session.IsAdministrator ? [page('Administration', 'server', '../admin/')] : [],
     page('Documentation', 'info', '../docs/'),

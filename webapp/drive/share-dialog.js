@@ -1,13 +1,14 @@
 // The dialog that shares a file or folder. A page that uses it loads the session first, links page.css, forms.css and
 // parts.css, and has an element #spoken.
 
-import { el, svg } from '../shared/dom.js';
+import { el } from '../shared/dom.js';
 import {
   VERBATIM, button, copyField, endField, endsAt, field, form, iconButton, openDialog, option, submit,
 } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
+import { qrCode } from '../shared/qr.js';
 import { actionsOf, allShares, isBucket, isFolder, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 
 const READ = ['see read', 'See and download'];
@@ -58,7 +59,7 @@ function linkPanel(target, create) {
       Kind: 'link', Password: values.password || undefined,
       MaxDownloads: values.limit && !limit.hidden ? Number(values.limit) : undefined,
     });
-    show(copyField('Your new link', share.Url, 'primary'), qrCode(share.Url),
+    show(copyField('Your new link', share.Url, 'primary'), linkCode(share.Url),
       el('div', { class: 'buttons' }, button('Create another link', () => show(settings))));
   });
   const panel = el('div', { class: 'stack' }, settings);
@@ -112,18 +113,7 @@ function endFields() {
   return [days, date];
 }
 
-function qrCode(url) {
-  const code = svg('svg', { role: 'img', 'aria-label': 'QR code of the link' });
-  const caption = el('figcaption', {}, 'Scan to open');
-  send('POST', drive('shares/qr'), { Text: url }).then(({ Size, Path }) => {
-    code.setAttribute('viewBox', `0 0 ${Size} ${Size}`);
-    code.append(svg('path', { d: Path }));
-  }, () => {
-    code.remove();
-    caption.textContent = 'The QR code cannot be loaded now.';
-  });
-  return el('figure', { class: 'qr' }, code, caption);
-}
+const linkCode = (url) => qrCode(url, 'QR code of the link', 'Scan to open');
 
 /** The field `rights`, and one checkbox per right. The checkboxes appear when the last option is chosen. */
 function rightsField(legend, target) {
@@ -155,7 +145,7 @@ function shareTile(share) {
 async function showExisting(box, target) {
   const shareRow = (share) => row({ tile: shareTile(share), name: subjectOf(share), about: termsOf(share) },
     share.Url && iconButton('qr', 'QR code', nameOf(target), () => openDialog(`Link to “${nameOf(target)}”`)
-      .show(copyField('Link', share.Url, 'primary'), qrCode(share.Url))),
+      .show(copyField('Link', share.Url, 'primary'), linkCode(share.Url))),
     ...actionsOf(share, () => showExisting(box, target)));
   try {
     const shares = (await allShares('shares'))

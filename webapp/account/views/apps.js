@@ -2,15 +2,15 @@
 
 import { el } from '../../shared/dom.js';
 import {
-  button, copyField, endField, endsAt, field, form, iconButton, openDialog, option, submit,
+  button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit,
 } from '../../shared/forms.js';
-import { drive, send } from '../../shared/http.js';
+import { send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
 import { date, plural, sentence, until } from '../../shared/format.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
+import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
-const CREDENTIALS = drive('account/credentials');
 const S3_GUIDE = new URL('../../docs/s3.html', import.meta.url).href;
 const KINDS = [
   { id: 'app-password', title: 'App passwords', noun: 'app password',
@@ -39,7 +39,7 @@ export const apps = {
           button(`New ${kind.noun}`, () => create(kind, account, reload))),
         kind.address && copyField(...kind.address),
         el('ul', { class: 'rows' },
-          all.filter((one) => one.Kind === kind.id)
+          all.filter((one) => one.Kind === kind.id && !one.IsDevice)
             .map((one) => (one.IsEnded ? endedRow(one, reload)
               : credentialRow(one, reload, describeLimit(one, account)))))))];
   },
@@ -60,18 +60,10 @@ function endedRow(ended, reload) {
     iconButton('delete', 'Delete', ended.Name, () => confirmDeletion(ended, reload)));
 }
 
-function confirmDeletion({ Id, Name, SetUp, IsEnded }, reload) {
-  const dialog = openDialog(`Delete “${Name}”?`);
-  const effect = IsEnded ? 'It no longer works. Its links and shares keep working, unless you suspend them now.'
-    : 'Programs that use it can no longer open your files. You cannot undo this.';
-  dialog.show(form([el('p', {}, effect),
-    option('Suspend what it has set up', { type: 'checkbox', name: 'suspend' },
-      'Choose this if it was stolen. Its running transfers end, and its links and shares wait for your review'
-      + (SetUp > 0 ? ` (${plural(SetUp, 'item')}).` : '.')),
-  ], [button('Cancel', dialog.close), submit('Delete', 'danger')], async ({ suspend }) => {
-    await send('DELETE', `${CREDENTIALS}/${Id}${suspend ? '?suspend=true' : ''}`).then(reload);
-    dialog.close();
-  }));
+function confirmDeletion(credential, reload) {
+  confirmRevocation(credential, 'Delete', credential.IsEnded
+    ? 'It no longer works. Its links and shares keep working, unless you suspend them now.'
+    : 'Programs that use it can no longer open your files. You cannot undo this.', reload);
 }
 
 async function create(kind, account, reload) {

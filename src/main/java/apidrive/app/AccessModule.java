@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
+import apidrive.api.accounts.DeviceResource;
 import apidrive.api.accounts.EncryptionResource;
 import apidrive.api.accounts.ReviewResource;
 import apidrive.api.accounts.ShareResource;
@@ -30,6 +31,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
 import apidrive.directory.account.CredentialLimits;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Devices;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Passwords;
@@ -106,6 +108,10 @@ final class AccessModule implements AutoCloseable {
         return new AccessKeys(database, masterKey);
     }
 
+    Devices devices(Database database) {
+        return new Devices(database, masterKey.signer("device requests", clock));
+    }
+
     Stores stores(Database database) {
         return new Stores(database, masterKey, policies()::current);
     }
@@ -138,6 +144,7 @@ final class AccessModule implements AutoCloseable {
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
                         new CredentialLimits(database), clock),
+                new DeviceResource(authenticator, devices(database)),
                 new ReviewResource(authenticator, reviews, shares),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),

@@ -9,8 +9,10 @@ import apidrive.api.sync.UserRoutes;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
 import apidrive.api.sync.files.TreeRoutes;
+import apidrive.api.sync.login.LoginRoutes;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
+import apidrive.directory.account.Credentials;
 import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.Profiles;
 import apidrive.http.Drives;
@@ -26,6 +28,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new FileProperties(new DataFingerprint(database))));
         return new SyncProtocol(List.of(
                 new ServerRoutes(),
+                new LoginRoutes(access.devices(database), new Credentials(database)),
                 new UserRoutes(new Profiles(database)),
                 new TreeRoutes(database, dav, listings, drives, responder)), access.authenticator());
     }

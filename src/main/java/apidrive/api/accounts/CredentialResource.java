@@ -115,7 +115,8 @@ public final class CredentialResource {
     private Document describe(Credential credential, Caller owner) {
         CredentialLimit limit = credential.identity().limit();
         return new Document().with("Id", credential.id().toString()).with("Kind", credential.kind().text())
-                .with("Name", credential.name()).with("IsEnded", false).with("CreatedAt", credential.createdAt())
+                .with("Name", credential.name()).with("IsDevice", credential.isDevice())
+                .with("IsEnded", false).with("CreatedAt", credential.createdAt())
                 .with("UsedAt", credential.usedAt().orElse(null)).with("EndsAt", credential.endsAt().orElse(null))
                 .with("Access", limit.access().text()).with("Space", limit.path().map(FilePath::space).orElse(null))
                 .with("Path", limit.path().map(FilePath::toString).orElse(null))

@@ -11,11 +11,12 @@ import apidrive.directory.right.CredentialLimit;
 /**
  * A credential without its secret.
  *
+ * @param isDevice whether it is the app password of a sync app
  * @param identity the client that it authenticates
  * @param usedAt   last use, to the minute; empty if never used
  * @param endsAt   empty if it works until it is revoked
  */
-public record Credential(UUID id, Kind kind, String name, Identity identity, Instant createdAt,
+public record Credential(UUID id, Kind kind, String name, boolean isDevice, Identity identity, Instant createdAt,
         Optional<Instant> usedAt, Optional<Instant> endsAt) {
     /** The name of a reset link that was sent by e-mail. Other reset links have the name of their account. */
     public static final String MAILED_LINK = "sent by e-mail";

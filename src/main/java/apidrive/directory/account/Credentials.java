@@ -37,7 +37,7 @@ public final class Credentials {
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
-                   used_at > now() - interval '1 minute' AS was_just_used
+                   is_device, used_at > now() - interval '1 minute' AS was_just_used
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND NOT is_suspended
                AND (ends_at IS NULL OR ends_at > now())
@@ -119,14 +119,19 @@ public final class Credentials {
 
     static TokenText create(Connection connection, UUID session, Credential.Draft draft, Audit.Actor actor)
             throws SQLException {
-        if (Sql.rows(connection, OF_ACCOUNT, row -> true, draft.account().orElseThrow()).size() >= MAX_PER_ACCOUNT) {
-            throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
-        }
-        lockSession(connection, session);
-        // Credentials that have ended do not count above, so they must not pile up until the job deletes them.
-        Sql.run(connection, DELETE_ENDED + " AND account = ?", draft.account().orElseThrow());
+        requireRoom(connection, session, draft.account().orElseThrow());
         Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
         return create(connection, draft);
+    }
+
+    /** {@linkplain #lockSession Locks a session} that adds a credential. Throws FORBIDDEN if there are too many. */
+    static void requireRoom(Connection connection, UUID session, UUID account) throws SQLException {
+        lockSession(connection, session);
+        if (Sql.rows(connection, OF_ACCOUNT, row -> true, account).size() >= MAX_PER_ACCOUNT) {
+            throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
+        }
+        // Credentials that have ended do not count above, so they must not pile up until the job deletes them.
+        Sql.run(connection, DELETE_ENDED + " AND account = ?", account);
     }
 
     /** Returns the credential with this text; empty if it is unknown or has ended, or its account is disabled. */
@@ -241,7 +246,7 @@ public final class Credentials {
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
                 Optional.empty(), Optional.of(id), CredentialLimits.read(row));
         return new Credential(id, Credential.Kind.parse(row.getString("kind")).orElseThrow(), row.getString("name"),
-                identity, Instants.instant(row, "created_at"), Instants.nullable(row, "used_at"),
-                Instants.nullable(row, "ends_at"));
+                row.getBoolean("is_device"), identity, Instants.instant(row, "created_at"),
+                Instants.nullable(row, "used_at"), Instants.nullable(row, "ends_at"));
     }
 }

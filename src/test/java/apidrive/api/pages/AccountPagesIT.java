@@ -16,14 +16,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import apidrive.api.s3.TestS3;
+import apidrive.api.sync.login.LoginFlow;
 import apidrive.app.TestNode;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import com.google.zxing.ReaderException;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.decoder.Decoder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -511,6 +516,65 @@ class AccountPagesIT {
         browser.click("Allow");
 
         browser.awaitText("has not registered this address");
+    }
+
+    @Test
+    void a_person_signs_in_to_connect_a_computer_and_disconnects_it_later() {
+        TestAccounts.invite(administrator(node), "ilse");
+        LoginFlow flow = LoginFlow.start(TestClient.of(node));
+        browser.clearLogsAndOpen(flow.page());
+        browser.type("name", "ilse", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+        browser.awaitText("ada-laptop (Linux)");
+        browser.assertFitsAndIsAccessible("account-device-consent");
+        flow.poll().is(404);
+
+        browser.click("Connect");
+        browser.awaitText("Your device is connected");
+        TestClient app = flow.app().basic(flow.poll().one("appPassword"));
+        browser.click("See your devices");
+        browser.awaitText("Last contact just now");
+        browser.assertFitsAndIsAccessible("account-devices");
+
+        browser.click("Disconnect: ada-laptop (Linux)");
+        browser.click("Disconnect");
+        browser.await("no device", () -> !browser.text().contains("ada-laptop"));
+        app.get("/ocs/v2.php/cloud/user").is(401);
+    }
+
+    @Test
+    void a_phone_connects_by_the_qr_code_and_a_cancelled_code_ends() throws ReaderException {
+        TestAccounts.invite(administrator(node), "noor");
+        open("/account/#devices");
+        browser.type("name", "noor", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+        browser.click("Show QR code");
+        TestClient late = scanQrCode("noor");
+        browser.click("Cancel");
+        browser.await("the end of the code", () -> node.directory().number(
+                "SELECT count(*) FROM directory.credential WHERE is_device AND used_at IS NULL") == 0);
+        late.get("/ocs/v2.php/core/getapppassword-onetime").is(401);
+
+        open("/account/#devices");
+        browser.click("Show QR code");
+        TestClient phone = scanQrCode("noor");
+        browser.assertFitsAndIsAccessible("account-device-code");
+        phone.get("/ocs/v2.php/core/getapppassword-onetime", "User-Agent", "Mozilla/5.0 (iOS) App/1").is(200);
+
+        browser.awaitText("iOS app is connected");
+    }
+
+    /** Decodes the QR code that the page draws; returns a client that sends its secret. */
+    private static TestClient scanQrCode(String account) throws ReaderException {
+        String squares = browser.awaitElement(By.cssSelector(".qr path")).getDomAttribute("d");
+        int margin = 4;
+        int size = Integer.parseInt(browser.awaitElement(By.cssSelector(".qr svg")).getDomAttribute("viewBox")
+                .split(" ")[2]);
+        BitMatrix code = new BitMatrix(size - 2 * margin);
+        Pattern.compile("M(\\d+) (\\d+)").matcher(squares).results().forEach(at ->
+                code.set(Integer.parseInt(at.group(1)) - margin, Integer.parseInt(at.group(2)) - margin));
+        String text = new Decoder().decode(code).getText();
+        assertThat(text).startsWith("nc://onetime-login/user:" + account + "&password:")
+                .endsWith("&server:" + node.uri(""));
+        return TestClient.of(node).basic(text.split("&")[1].substring("password:".length()));
     }
 
     private static void open(String path) {

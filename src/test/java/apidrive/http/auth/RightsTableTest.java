@@ -110,6 +110,7 @@ class RightsTableTest {
             session | PATCH webhooks/{space}/{id}, DELETE webhooks/{space}/{id}, POST webhooks/{space}/{id}/retry
             session | PUT storage/spaces/{space}/policy, DELETE storage/spaces/{space}/stores/{id}
             session | PUT account/spaces/{name}
+            session | POST account/devices, POST account/devices/check, POST account/devices/code
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | GET account/review, POST account/review/keep, POST account/review/remove
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}

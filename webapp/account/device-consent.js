@@ -1,0 +1,58 @@
+// Asks whether a sync app may use the account. The app opens this page, and polls until it is allowed.
+
+import { el } from '../shared/dom.js';
+import { form, submit } from '../shared/forms.js';
+import { drive, send } from '../shared/http.js';
+import { pageCard } from '../shared/parts.js';
+
+const DEVICES = drive('account/devices');
+
+/** Builds the consent form. `request` is the signed request that the app got from the server. */
+export async function deviceConsent(session, request) {
+  let device;
+  try {
+    device = await send('POST', `${DEVICES}/check`, { Request: request });
+  } catch (failure) {
+    if (failure.status !== 404) {
+      throw failure;
+    }
+    return outcome('This link has ended', 'It was used already, or it is too old. Start again in the app.');
+  }
+  const cancel = submit('Cancel', '');
+  const decide = async (values, pressed) => {
+    if (pressed === cancel) {
+      finish(outcome('Nothing was connected', 'The device has no access to your files. You can close this page.'));
+    } else {
+      await send('POST', DEVICES, { Request: request });
+      finish(outcome('Your device is connected', 'Go back to the app to continue. You can close this page.'));
+    }
+  };
+  const card = pageCard('Connect this device?',
+    'It can then open, change, delete and share your files, as you can.',
+    facts(session, device), warning(device), form([], [cancel, submit('Connect')], decide));
+  const finish = (result) => {
+    history.replaceState(null, '', location.pathname); // a reload must not ask again
+    card.replaceWith(result);
+    result.closest('main').focus();
+  };
+  return card;
+}
+
+function facts({ Account }, { Name, Client, IsSameClient }) {
+  return el('dl', { class: 'asking' },
+    el('dt', {}, 'Device'), el('dd', {}, el('bdi', {}, Name)),
+    el('dt', {}, 'IP address'),
+    el('dd', {}, Client.replace(/\/32$/, ''), IsSameClient && el('small', {}, 'Same as this browser')),
+    el('dt', {}, 'Account'), el('dd', {}, Account));
+}
+
+function warning({ IsSameClient }) {
+  return el('p', { class: 'notice' },
+    el('b', {}, IsSameClient ? 'Did you start this in your app?'
+      : 'This device has another IP address than your browser.'),
+    'If somebody sent you this link, cancel: connecting would give them your files.');
+}
+
+function outcome(title, text) {
+  return pageCard(title, text, el('a', { class: 'button', href: '#devices' }, 'See your devices'));
+}

@@ -1,0 +1,18 @@
+// Shows QR codes, which the server encodes. Their styles are in parts.css.
+
+import { el, svg } from './dom.js';
+import { drive, send } from './http.js';
+
+/** A figure with the QR code of `text`. `label` describes it to screen readers. */
+export function qrCode(text, label, captionText) {
+  const code = svg('svg', { role: 'img', 'aria-label': label });
+  const caption = el('figcaption', {}, captionText);
+  send('POST', drive('shares/qr'), { Text: text }).then(({ Size, Path }) => {
+    code.setAttribute('viewBox', `0 0 ${Size} ${Size}`);
+    code.append(svg('path', { d: Path }));
+  }, () => {
+    code.remove();
+    caption.textContent = 'The QR code cannot be loaded now.';
+  });
+  return el('figure', { class: 'qr' }, code, caption);
+}
