@@ -45,3 +45,14 @@ COMMENT ON TABLE directory.dead_properties IS 'One row per file or folder on whi
 COMMENT ON COLUMN directory.dead_properties.space IS 'Space that contains the entry';
 COMMENT ON COLUMN directory.dead_properties.entry IS 'Number of the entry';
 COMMENT ON COLUMN directory.dead_properties.properties IS 'The XML element of each property, by {namespace}name';
+
+-- No foreign key leads to `entry`: an entry keeps its number when it moves to another space, but not its row.
+CREATE TABLE directory.favourite (
+    account uuid   NOT NULL REFERENCES directory.account ON DELETE CASCADE,
+    entry   bigint NOT NULL,
+    PRIMARY KEY (account, entry)
+);
+
+COMMENT ON TABLE directory.favourite IS 'One row per file or folder that a person has marked in a sync app';
+COMMENT ON COLUMN directory.favourite.account IS 'The person';
+COMMENT ON COLUMN directory.favourite.entry IS 'Number of the entry, which may have been deleted';

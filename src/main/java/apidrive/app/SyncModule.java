@@ -6,6 +6,8 @@ import apidrive.api.dav.DavMethods;
 import apidrive.api.sync.ServerRoutes;
 import apidrive.api.sync.SyncProtocol;
 import apidrive.api.sync.UserRoutes;
+import apidrive.api.sync.files.FavouriteMethods;
+import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
 import apidrive.api.sync.files.TreeRoutes;
@@ -14,6 +16,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.sync.DataFingerprint;
+import apidrive.directory.sync.Favourites;
 import apidrive.directory.sync.Profiles;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
@@ -24,12 +27,15 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         ObjectResponder responder) {
     Protocol protocol() {
         Database database = context.directoryDatabase();
+        Favourites favourites = new Favourites(database);
         Listings listings = new Listings(List.of(
+                new FavouriteProperty(favourites),
                 new FileProperties(new DataFingerprint(database))));
         return new SyncProtocol(List.of(
                 new ServerRoutes(),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
                 new UserRoutes(new Profiles(database)),
-                new TreeRoutes(database, dav, listings, drives, responder)), access.authenticator());
+                new TreeRoutes(database, dav, listings, drives, responder,
+                        new FavouriteMethods(favourites, listings))), access.authenticator());
     }
 }

@@ -1,5 +1,6 @@
 package apidrive.directory;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -24,10 +25,19 @@ import apidrive.directory.right.Right;
  */
 public record PathDetails(PathState state, Instant createdAt, Instant storedAt, Map<String, String> properties,
         Optional<FolderTotal> total, boolean isCurrent) {
+    /** How many numbers to pass to {@link #findByIds} at a time. The details of one file can take 50 KB. */
+    public static final int BATCH = 32;
+
     private static final String FIND = """
             SELECT %s, details.* FROM %s,
                    directory.describe_entry(space, entries[cardinality(entries)]) AS details"""
             .formatted(PathState.COLUMNS, PathState.FROM);
+    /** An entry that has moved to another space has left a row with its number in the trash, which has no path. */
+    private static final String PATHS = """
+            SELECT (SELECT name FROM directory.space WHERE space = entry.space), path
+              FROM unnest(?::bigint[]) WITH ORDINALITY AS given (id, number)
+             CROSS JOIN LATERAL (SELECT space, parent, key FROM directory.entry WHERE entry = id OFFSET 0) AS entry %s
+             ORDER BY number""".formatted(PathLookup.WITH_PATH);
 
     /** Returns a file or folder; empty if it does not exist or the caller may not see it. */
     public static Optional<PathDetails> find(Database database, FilePath path, Caller caller) {
@@ -35,6 +45,20 @@ public record PathDetails(PathState state, Instant createdAt, Instant storedAt, 
         return database.autocommit(connection -> Sql.first(connection, FIND,
                 row -> read(row, PathState.read(connection, row, requests)), PathLookup.json(requests)))
                 .filter(details -> details.state.found().isVisible());
+    }
+
+    /**
+     * Returns the files and folders with these numbers, in any space, in the same order. Leaves out those that are in
+     * the trash, or that the caller may not see.
+     */
+    public static List<PathDetails> findByIds(Connection connection, List<Long> ids, Caller caller)
+            throws SQLException {
+        List<PathLookup.Request> requests = Sql.rows(connection, PATHS,
+                row -> new PathLookup.Request(FilePath.parse(row.getString(1), row.getString(2)), caller),
+                connection.createArrayOf("bigint", ids.toArray()));
+        return Sql.rows(connection, FIND + " ORDER BY number",
+                row -> read(row, PathState.read(connection, row, requests)), PathLookup.json(requests))
+                .stream().filter(details -> details.state.found().isVisible()).toList();
     }
 
     /** Returns a file or folder like {@link #find}. If the totals of its space are behind, updates them first. */

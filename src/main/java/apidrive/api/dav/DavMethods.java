@@ -1,6 +1,9 @@
 package apidrive.api.dav;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
@@ -16,6 +19,7 @@ import apidrive.http.Drives;
 import apidrive.http.KnownParameters;
 import apidrive.http.download.ObjectResponder;
 import jakarta.servlet.http.HttpServletRequest;
+import org.w3c.dom.Element;
 
 /** The methods of WebDAV, for any mapping between URLs and paths. Thread-safe. */
 public final class DavMethods {
@@ -68,6 +72,16 @@ public final class DavMethods {
                 request.condition(request.path())), stat);
     }
 
+    /**
+     * Answers a PROPPATCH. {@code first} gets the elements {@code set} and {@code remove} of the body, and answers if
+     * they name a property of its own.
+     */
+    public Answer proppatch(DavRequest request, Function<List<Element>, Optional<Answer>> first) throws IOException {
+        requireValid(request);
+        List<Element> instructions = Proppatch.instructions(request.http());
+        return first.apply(instructions).orElseGet(() -> proppatch.answer(request, instructions));
+    }
+
     private static void requireValid(DavRequest request) {
         KnownParameters.require(request.http());
         request.requireIfHeader();
@@ -82,7 +96,7 @@ public final class DavMethods {
             case "COPY" -> files.transfer(request, false);
             case "MOVE" -> files.transfer(request, true);
             case "PROPFIND" -> new Propfind(request).answer();
-            case "PROPPATCH" -> proppatch.answer(request);
+            case "PROPPATCH" -> proppatch.answer(request, Proppatch.instructions(request.http()));
             case "LOCK" -> locks.lock(request);
             case "UNLOCK" -> locks.unlock(request);
             default -> throw request.notAllowed("WebDAV has no such method");

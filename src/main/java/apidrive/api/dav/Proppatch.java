@@ -16,18 +16,24 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileStat;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.http.Answer;
+import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
 
 /** PROPPATCH (RFC 4918 §9.2): sets a file's stat, and sets and removes dead properties, all or none. Thread-safe. */
 record Proppatch(DeadProperties properties) {
-    Answer answer(DavRequest request) throws IOException {
+    /** Reads the elements {@code set} and {@code remove} of the body. Throws MALFORMED and TOO_LARGE. */
+    static List<Element> instructions(HttpServletRequest http) throws IOException {
+        return new Xml().read(http, "propertyupdate").map(Xml::children).orElse(List.of());
+    }
+
+    Answer answer(DavRequest request, List<Element> instructions) {
         FilePath path = request.resource().path();
         Xml xml = new Xml();
         Map<String, Element> named = new LinkedHashMap<>();
         Map<String, String> set = new HashMap<>();
         Set<String> removed = new HashSet<>();
         FileStat stat = FileStat.NONE;
-        for (Element instruction : xml.read(request.http(), "propertyupdate").map(Xml::children).orElse(List.of())) {
+        for (Element instruction : instructions) {
             for (Element property : Xml.child(instruction, "prop").map(Xml::children).orElse(List.of())) {
                 String name = Xml.name(property);
                 if (Xml.is(instruction, "set")) {

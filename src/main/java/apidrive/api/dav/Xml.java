@@ -83,15 +83,21 @@ public final class Xml {
 
     /** Returns the body's root element; empty if there is no body. Throws MALFORMED and TOO_LARGE. */
     public Optional<Element> read(HttpServletRequest http, String root) throws IOException {
+        return read(http, DavConstants.NAMESPACE.getURI(), root);
+    }
+
+    /** Returns the body's root element, which has this namespace; empty if there is no body. */
+    public Optional<Element> read(HttpServletRequest http, String namespace, String root) throws IOException {
         UploadRequest.requireUnencoded(http);
         byte[] bytes = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_BYTES);
         if (bytes.length == 0) {
             return Optional.empty();
         }
         Document body = parse(bytes);
+        String wanted = "{" + namespace + "}" + root;
         // XML 1.1 allows characters that would make every later listing invalid.
-        if (!body.getXmlVersion().equals("1.0") || !is(body.getDocumentElement(), root)) {
-            throw MALFORMED.because("the body must be XML 1.0 with the root DAV:" + root);
+        if (!body.getXmlVersion().equals("1.0") || !name(body.getDocumentElement()).equals(wanted)) {
+            throw MALFORMED.because("the body must be XML 1.0 with the root " + wanted);
         }
         if (body.getElementsByTagName("*").getLength() > MAX_ELEMENTS
                 || attributes(body.getDocumentElement()) > MAX_ATTRIBUTES) {

@@ -29,6 +29,7 @@ import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
+import com.google.common.collect.Lists;
 
 /** Reads files and folders together with their WebDAV properties and locks. Thread-safe. */
 public final class Resources {
@@ -101,6 +102,16 @@ public final class Resources {
                 ::iterator;
         for (Resource child : children) {
             visitor.visit(child);
+        }
+    }
+
+    /** Visits the entries with these numbers that the caller may see, in order, while no transaction is open. */
+    public void forEachById(List<Long> ids, Caller caller, Visitor visitor) throws IOException {
+        for (List<Long> batch : Lists.partition(ids, PathDetails.BATCH)) {
+            for (PathDetails found : database.inSnapshot(connection ->
+                    PathDetails.findByIds(connection, batch, caller))) {
+                visitor.visit(resource(found));
+            }
         }
     }
 

@@ -143,6 +143,16 @@ public final class PersonalTree {
         }
     }
 
+    /** Visits the entries with these numbers that are in the tree, in order. No transaction is open meanwhile. */
+    public void forEachById(List<Long> ids, Visitor visitor) throws IOException {
+        resources.forEachById(ids, caller, resource -> {
+            Optional<TreeEntry> entry = entry(resource);
+            if (entry.isPresent()) {
+                visitor.visit(entry.get());
+            }
+        });
+    }
+
     /** Returns the quota that a folder counts against; empty if there is none, or the person may not know it. */
     public Optional<Resources.Quota> quota(String space) {
         return resources.quota(space, caller);

@@ -62,7 +62,7 @@ public final class Multistatus {
         static Name of(Element element) {
             String namespace = Objects.requireNonNullElse(element.getNamespaceURI(), "");
             String prefix = PREFIXES.get(namespace);
-            String text = prefix == null ? Xml.name(element) : prefix + ":" + element.getLocalName();
+            String text = name(element);
             return new Name(text, prefix != null, prefix != null ? "<" + text + "/>" : "<%s xmlns=\"%s\"/>"
                     .formatted(element.getLocalName(), XmlEscapers.xmlAttributeEscaper().escape(namespace)));
         }
@@ -73,6 +73,12 @@ public final class Multistatus {
     /** {@code prop} is the element with the names of the wanted properties; without it, the usual ones are written. */
     public Multistatus(Optional<Element> prop) {
         this.wanted = prop.map(names -> Xml.children(names).stream().map(Name::of).distinct().toList()).orElse(USUAL);
+    }
+
+    /** Returns the name of an element with one of the {@link #PREFIXES}, or else as {@code {namespace}name}. */
+    static String name(Element element) {
+        String prefix = PREFIXES.get(Objects.requireNonNullElse(element.getNamespaceURI(), ""));
+        return prefix == null ? Xml.name(element) : prefix + ":" + element.getLocalName();
     }
 
     /** Reads the body of a PROPFIND. Throws MALFORMED and TOO_LARGE. */

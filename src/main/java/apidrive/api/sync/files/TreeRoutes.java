@@ -26,7 +26,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 
 /** WebDAV on the tree of the signed-in person. */
 public record TreeRoutes(Database database, DavMethods dav, Listings listings, Drives drives,
-        ObjectResponder responder) implements SyncRoutes {
+        ObjectResponder responder, FavouriteMethods favourites) implements SyncRoutes {
     private static final String OVERWRITE = "Overwrite";
 
     @Override
@@ -64,6 +64,8 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
             case "DELETE" -> change(request, requireMovable(request, path));
             case "MOVE" -> transfer(request, requireMovable(request, path));
             case "COPY" -> transfer(request, path);
+            case "PROPPATCH" -> dav.proppatch(davRequest(request, path), all -> favourites.patch(request, path, all));
+            case "REPORT" -> favourites.report(request, path);
             default -> change(request, path);
         };
     }
@@ -114,8 +116,11 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
     }
 
     private Answer change(TreeRequest request, String path) throws IOException {
-        return dav.answer(dav.request(request.http(), request.tree().caller(), request.urls(),
-                request.tree().resolve(path)));
+        return dav.answer(davRequest(request, path));
+    }
+
+    private DavRequest davRequest(TreeRequest request, String path) {
+        return dav.request(request.http(), request.tree().caller(), request.urls(), request.tree().resolve(path));
     }
 
     private static String requireMovable(TreeRequest request, String path) {

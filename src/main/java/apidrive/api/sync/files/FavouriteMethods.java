@@ -1,0 +1,67 @@
+package apidrive.api.sync.files;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.api.dav.Xml;
+import apidrive.directory.sync.Favourites;
+import apidrive.directory.sync.TreeEntry;
+import apidrive.http.Answer;
+import org.w3c.dom.Element;
+
+/** Sets and lists the favourites of a person. Thread-safe. */
+public record FavouriteMethods(Favourites favourites, Listings listings) {
+    private static final String NAMESPACE = "http://owncloud.org/ns";
+
+    /**
+     * Answers a PROPPATCH of {@code oc:favorite}; empty if it does not name that. Android unmarks a file by removing
+     * the property, iOS by setting it to 0.
+     */
+    Optional<Answer> patch(TreeRequest request, String path, List<Element> instructions) {
+        List<Element> properties = instructions.stream().flatMap(one -> Xml.child(one, "prop").stream())
+                .flatMap(prop -> Xml.children(prop).stream()).toList();
+        if (properties.stream().noneMatch(FavouriteMethods::isFavourite)) {
+            return Optional.empty();
+        }
+        if (properties.size() > 1) {
+            throw MALFORMED.because("change " + FavouriteProperty.NAME + " in a request of its own");
+        }
+        Element prop = (Element) properties.get(0).getParentNode();
+        TreeEntry entry = request.tree().get(path);
+        favourites.set(entry.resource().path(), request.tree().caller(),
+                Xml.is((Element) prop.getParentNode(), "set") && isTrue(properties.get(0)));
+        return Optional.of(Multistatus.answer(new Multistatus(Optional.of(prop))
+                .response(request.urls().href(entry.path()), name -> Optional.of(""))));
+    }
+
+    /** Answers the REPORT {@code oc:filter-files} with the favourites below a folder. */
+    Answer report(TreeRequest request, String path) throws IOException {
+        Element body = new Xml().read(request.http(), NAMESPACE, "filter-files")
+                .orElseThrow(() -> MALFORMED.because("a report needs a body"));
+        List<Element> rules = Xml.children(body).stream().filter(part -> !Xml.is(part, "prop"))
+                .flatMap(part -> Xml.children(part).stream()).toList();
+        if (rules.size() != 1 || !isFavourite(rules.get(0)) || !isTrue(rules.get(0))) {
+            throw MALFORMED.because("the only rule of oc:filter-files that this server knows is oc:favorite with 1");
+        }
+        TreeEntry folder = request.tree().get(path);
+        List<Long> ids = favourites.ids(request.tree().caller());
+        return listings.answer(request, new Multistatus(Xml.child(body, "prop")), visitor ->
+                request.tree().forEachById(ids, entry -> {
+                    if (folder.isFolder() && entry.path().startsWith(folder.path())) {
+                        visitor.visit(entry);
+                    }
+                }));
+    }
+
+    private static boolean isFavourite(Element element) {
+        return Multistatus.name(element).equals(FavouriteProperty.NAME);
+    }
+
+    private static boolean isTrue(Element element) {
+        return Set.of("1", "true").contains(element.getTextContent().strip());
+    }
+}

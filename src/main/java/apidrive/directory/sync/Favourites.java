@@ -1,0 +1,81 @@
+package apidrive.directory.sync;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathDetails;
+import apidrive.directory.PathLookup;
+import apidrive.directory.right.Caller;
+import com.google.common.collect.Lists;
+
+/**
+ * The files and folders that each person has marked. A favourite is only the number of an entry: it follows moves,
+ * gives no right, and changes nothing that other people can see. Thread-safe.
+ */
+public final class Favourites {
+    /** For one account. A listing reads them all. */
+    public static final int MAX_COUNT = 1_000;
+
+    private static final String ALL = "SELECT entry FROM directory.favourite WHERE account = ? ORDER BY entry";
+    private static final String LOCK = "SELECT FROM directory.account WHERE account = ? FOR NO KEY UPDATE";
+    private static final String ADD = "INSERT INTO directory.favourite (account, entry) VALUES (?, ?)";
+    private static final String REMOVE = "DELETE FROM directory.favourite WHERE account = ? AND entry = ANY (?)";
+
+    private final Database database;
+
+    public Favourites(Database database) {
+        this.database = database;
+    }
+
+    /** Returns the numbers, ascending. They include entries that are gone, or that the caller may no longer see. */
+    public List<Long> ids(Caller caller) {
+        return database.rows(ALL, row -> row.getLong(1), caller.account().orElseThrow());
+    }
+
+    /**
+     * Marks or unmarks a file or folder that the caller may see. Throws FILE_NOT_FOUND, QUOTA_EXCEEDED, and FORBIDDEN
+     * for a limited credential, because favourites belong to the whole account.
+     */
+    public void set(FilePath path, Caller caller, boolean isFavourite) {
+        caller.limit().requireNone();
+        UUID account = caller.account().orElseThrow();
+        database.run(connection -> {
+            Sql.rows(connection, LOCK, row -> row, account);
+            long entry = PathLookup.require(connection, path, caller).last();
+            List<Long> present = Sql.rows(connection, ALL, row -> row.getLong(1), account);
+            if (!isFavourite) {
+                remove(connection, account, List.of(entry));
+            } else if (!present.contains(entry)) {
+                boolean isFull = present.size() >= MAX_COUNT;
+                if (isFull && remove(connection, account, lost(connection, present, caller)) == 0) {
+                    throw QUOTA_EXCEEDED.because("an account has at most " + MAX_COUNT + " favourites");
+                }
+                Sql.run(connection, ADD, account, entry);
+            }
+        });
+    }
+
+    /** Treats deleted and hidden entries alike, so that the limit does not reveal which of them still exist. */
+    private static Set<Long> lost(Connection connection, List<Long> ids, Caller caller) throws SQLException {
+        Set<Long> lost = new HashSet<>(ids);
+        for (List<Long> batch : Lists.partition(ids, PathDetails.BATCH)) {
+            PathDetails.findByIds(connection, batch, caller)
+                    .forEach(visible -> lost.remove(visible.state().found().last()));
+        }
+        return lost;
+    }
+
+    private static int remove(Connection connection, UUID account, Collection<Long> ids) throws SQLException {
+        return Sql.run(connection, REMOVE, account, connection.createArrayOf("bigint", ids.toArray()));
+    }
+}
