@@ -10,12 +10,15 @@ import apidrive.api.sync.files.FavouriteMethods;
 import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
+import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.login.LoginRoutes;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
+import apidrive.directory.Trash;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.sync.DataFingerprint;
+import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
 import apidrive.directory.sync.Profiles;
 import apidrive.http.Drives;
@@ -28,6 +31,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
     Protocol protocol() {
         Database database = context.directoryDatabase();
         Favourites favourites = new Favourites(database);
+        DeletedFiles deleted = new DeletedFiles(database, new Trash(directory, database));
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
                 new FileProperties(new DataFingerprint(database))));
@@ -35,6 +39,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new ServerRoutes(),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
                 new UserRoutes(new Profiles(database)),
+                new TrashRoutes(database, drives, deleted),
                 new TreeRoutes(database, dav, listings, drives, responder,
                         new FavouriteMethods(favourites, listings))), access.authenticator());
     }

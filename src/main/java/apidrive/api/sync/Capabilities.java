@@ -28,6 +28,6 @@ final class Capabilities {
     }
 
     private static Document files() {
-        return new Document().with("bigfilechunking", true);
+        return new Document().with("bigfilechunking", true).with("undelete", true);
     }
 }

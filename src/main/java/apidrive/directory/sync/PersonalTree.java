@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.directory.FilePath;
@@ -151,6 +152,12 @@ public final class PersonalTree {
                 visitor.visit(entry.get());
             }
         });
+    }
+
+    /** Returns the names of the own space and of the groups, except those that are encrypted. */
+    public List<String> spaces() {
+        return Stream.concat(Stream.of(mounts().own()), mounts().byName().values().stream())
+                .filter(mount -> mount.kind() != Mount.Kind.SHARE && !mount.isEncrypted()).map(Mount::space).toList();
     }
 
     /** Returns the quota that a folder counts against; empty if there is none, or the person may not know it. */

@@ -1,0 +1,150 @@
+package apidrive.api.sync.files;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.TOO_LARGE;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.api.dav.DavUrls;
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.sync.SyncCall;
+import apidrive.api.sync.SyncRoutes;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.StoredObject;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Trash;
+import apidrive.directory.right.Caller;
+import apidrive.directory.sync.DeletedFiles;
+import apidrive.directory.sync.DeletedFiles.Deleted;
+import apidrive.drive.Drive;
+import apidrive.http.Answer;
+import apidrive.http.Drives;
+import apidrive.http.HttpDate;
+import com.google.common.collect.Iterables;
+
+/**
+ * One trash with the items of the person's own space and groups. An item has the name {@code NUMBER-SPACE}, and is
+ * restored by a MOVE into the folder {@code restore}.
+ */
+public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted) implements SyncRoutes {
+    private static final String ROUTE = "/remote.php/dav/trashbin";
+    private static final Pattern PATH = Pattern.compile("/trash(?:/(\\d{1,18})-([^/]+))?/*");
+    private static final int MAX_DELETED = 1_000;  // in one request: a few seconds
+
+    @Override
+    public Map<String, Route> routes() {
+        return Map.of(ROUTE + "/*", this::answer);
+    }
+
+    private Answer answer(SyncCall call) throws IOException {
+        TreeRequest request = TreeRequest.of(call, database);
+        request.requireOwn(ROUTE);
+        Caller caller = request.tree().caller();
+        caller.limit().requireNone();  // before a listing begins
+        Matcher path = PATH.matcher(call.path().substring((ROUTE + "/" + caller.name()).length()));
+        if (!path.matches()) {
+            throw missing();
+        }
+        if (path.group(1) == null) {
+            call.requireMethod("PROPFIND", "DELETE");
+            return call.http().getMethod().equals("DELETE") ? empty(request) : list(request);
+        }
+        Deleted item = Optional.of(path.group(2)).filter(request.tree().spaces()::contains)
+                .flatMap(space -> deleted.find(space, Long.parseLong(path.group(1)), caller))
+                .orElseThrow(TrashRoutes::missing);
+        call.requireMethod("PROPFIND", "MOVE", "DELETE");
+        return switch (call.http().getMethod()) {
+            case "MOVE" -> restore(request, item.item());
+            case "DELETE" -> delete(request, item.item());
+            default -> describe(request, item);
+        };
+    }
+
+    private Answer list(TreeRequest request) throws IOException {
+        Multistatus wanted = Multistatus.ofPropfind(request.http());
+        Iterable<Deleted> items = Multistatus.wantsChildren(request.http()) ? all(request) : List.of();
+        return Multistatus.answer(request.http(), output -> {
+            output.add(wanted.folder(urls(request, "trash").href("")));
+            for (Deleted item : items) {
+                output.add(response(request, wanted, item));
+            }
+        });
+    }
+
+    private Answer describe(TreeRequest request, Deleted item) throws IOException {
+        if (item.version().isEmpty() && Multistatus.wantsChildren(request.http())) {
+            throw FORBIDDEN.because("restore this folder to see what it contains");
+        }
+        return Multistatus.answer(response(request, Multistatus.ofPropfind(request.http()), item));
+    }
+
+    /** The item goes back to its old path, whatever name the destination has. */
+    private Answer restore(TreeRequest request, Trash.Item item) {
+        urls(request, "restore").destinationText(request.http());
+        drive(request).restore(item.path().space(), item.number());
+        return Answer.of(201);
+    }
+
+    private Answer delete(TreeRequest request, Trash.Item item) {
+        drive(request).deleteFromTrash(item.path().space(), item.number());
+        return Answer.of(204);
+    }
+
+    private Answer empty(TreeRequest request) {
+        int count = 0;
+        for (Deleted item : all(request)) {
+            if (++count > MAX_DELETED) {
+                throw TOO_LARGE.because(MAX_DELETED + " items were deleted; empty the trash again for the others");
+            }
+            delete(request, item.item());
+        }
+        return Answer.of(204);
+    }
+
+    /** Unlike flatMap, this keeps only one page in memory. */
+    private Iterable<Deleted> all(TreeRequest request) {
+        return Iterables.concat(request.tree().spaces().stream()
+                .<Iterable<Deleted>>map(space -> () -> deleted.all(space, request.tree().caller()).iterator())
+                .toList());
+    }
+
+    private static String response(TreeRequest request, Multistatus wanted, Deleted deleted) {
+        Trash.Item item = deleted.item();
+        FilePath path = item.path();
+        Optional<StoredObject> file = deleted.version().map(FileVersion::object);
+        String href = urls(request, "trash").href(item.number() + "-" + path.space() + (path.isFolder() ? "/" : ""));
+        return wanted.response(href, name -> switch (name) {
+            case "d:resourcetype" -> Optional.of(path.isFolder() ? XmlElement.of("d:collection") : "");
+            case "d:getlastmodified" -> Optional.of(HttpDate.of(item.deletedAt()));
+            case "d:getcontentlength" -> file.map(StoredObject::size);
+            case "d:getcontenttype" -> file.map(object -> object.label().mediaType());
+            case "oc:id", "oc:fileid" -> Optional.of(item.number());
+            case "oc:size" -> Optional.of(deleted.bytes());
+            case "nc:trashbin-filename" -> Optional.of(path.name());
+            case "nc:trashbin-original-location" -> request.tree().pathOf(FilePath.parse(path.space(), ""))
+                    .map(top -> top + path.withoutSlash());
+            case "nc:trashbin-deletion-time" -> Optional.of(item.deletedAt().getEpochSecond());
+            default -> Optional.empty();
+        });
+    }
+
+    private static DavUrls urls(TreeRequest request, String folder) {
+        return new DavUrls(request.call().root() + ROUTE + "/" + request.tree().caller().name() + "/" + folder,
+                request.urls().toPath(), request.urls().toText());
+    }
+
+    private Drive drive(TreeRequest request) {
+        return drives.of(request.tree().caller(), request.http());
+    }
+
+    private static RuntimeException missing() {
+        return FILE_NOT_FOUND.because("the trash has no such item");
+    }
+}

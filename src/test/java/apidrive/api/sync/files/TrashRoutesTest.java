@@ -1,0 +1,86 @@
+package apidrive.api.sync.files;
+
+import static apidrive.http.FileUrl.encoded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.api.sync.SyncApp;
+import apidrive.testing.TestFiles;
+import org.junit.jupiter.api.Test;
+
+class TrashRoutesTest extends TwoPeople {
+    private static final String LOCATION = "nc:trashbin-original-location";
+
+    @Test
+    void one_trash_has_the_own_space_and_the_groups() {
+        Stream.of("a/file", "folder/inner", "moved", teamFolder + "common").forEach(path -> write(ada, path));
+        assertThat(ada.move("moved", teamFolder + "moved")).isEqualTo(201);
+        Stream.of("a/file", "folder", teamFolder + "common").forEach(this::delete);
+        ada.property("", "d:getetag");  // brings the sizes up to date
+
+        assertThat(urls(ada)).containsOnlyKeys("a/file", "folder", teamFolder + "common");
+        assertThat(urls(bob)).containsOnlyKeys(teamFolder + "common");
+        assertThat(SyncApp.properties(ada.propfind(trash(ada), "1", "oc:size"), "oc:size").values())
+                .contains("6", "12");
+        ada.propfind(urls(ada).get("folder"), "1", LOCATION).is(403);
+
+        assertThat(restore(bob, urls(bob).get(teamFolder + "common"))).isEqualTo(201);
+        assertThat(restore(ada, urls(ada).get("folder"))).isEqualTo(201);
+        assertThat(ada.files().read("folder/inner")).isEqualTo("folder/inner");
+        assertThat(ada.list(teamFolder, "oc:id")).containsOnlyKeys("common", "moved");
+
+        write(ada, "a/file", new byte[1], 1);
+        assertThat(restore(ada, urls(ada).get("a/file"))).isEqualTo(409);
+        assertThat(ada.files().get("a/file").bytes()).hasSize(1);
+    }
+
+    @Test
+    void an_app_password_cannot_delete_for_good() {
+        Stream.of("a", "b", teamFolder + "c").peek(path -> write(ada, path)).forEach(this::delete);
+
+        ada.client().delete(urls(ada).get("a")).is(403);
+        ada.client().delete(trash(ada)).is(403);
+        assertThat(urls(ada)).hasSize(3);
+
+        ada.browser().delete(urls(ada).get("a")).is(204);
+        assertThat(urls(ada)).containsOnlyKeys("b", teamFolder + "c");
+        ada.browser().delete(trash(ada)).is(204);
+        assertThat(urls(ada)).isEmpty();
+    }
+
+    @Test
+    void shares_former_members_and_limited_passwords_get_nothing() {
+        Stream.of("shared/file", teamFolder + "common").peek(path -> write(ada, path)).forEach(this::delete);
+        TestFiles.share(ada.browser(), ada.name() + "/", "With", bob.name(), "Rights", List.of("read", "delete"));
+        removeBobFromGroup();
+
+        assertThat(urls(bob)).isEmpty();
+        for (String url : urls(ada).values()) {
+            assertThat(restore(bob, url)).isEqualTo(404);
+            assertThat(restore(bob, url.replace(trash(ada), trash(bob)))).isEqualTo(404);
+        }
+        limitedTo("shared/").propfind(trash(ada), "1", LOCATION).is(403);
+    }
+
+    private void delete(String path) {
+        ada.files().delete(encoded(path)).is(204);
+    }
+
+    private static String trash(SyncApp app) {
+        return "/remote.php/dav/trashbin/" + app.name() + "/trash/";
+    }
+
+    /** Returns the URL of each item by its former path. */
+    private static Map<String, String> urls(SyncApp app) {
+        return SyncApp.properties(app.propfind(trash(app), "1", LOCATION), LOCATION).entrySet().stream().skip(1)
+                .collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
+    }
+
+    private static int restore(SyncApp app, String url) {
+        return app.client().with("Destination", trash(app).replace("/trash/", "/restore/name")).status("MOVE", url);
+    }
+}
