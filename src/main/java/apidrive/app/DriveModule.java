@@ -153,7 +153,7 @@ final class DriveModule implements AutoCloseable {
         this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                 dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
                 s3(database, isReady), new DavProtocol(dav, access.authenticator()),
-                new SyncModule(context, access, directory, drives, dav, responder).protocol());
+                new SyncModule(context, access, directory, drives, dav, responder, files.thumbnails()).protocol());
 
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));

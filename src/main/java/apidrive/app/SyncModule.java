@@ -10,6 +10,7 @@ import apidrive.api.sync.files.FavouriteMethods;
 import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
+import apidrive.api.sync.files.Previews;
 import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.login.LoginRoutes;
@@ -21,25 +22,29 @@ import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
 import apidrive.directory.sync.Profiles;
+import apidrive.drive.Thumbnails;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Protocol;
 
 /** The part of a node that serves the sync apps. */
 record SyncModule(NodeContext context, AccessModule access, Directory directory, Drives drives, DavMethods dav,
-        ObjectResponder responder) {
+        ObjectResponder responder, Thumbnails thumbnails) {
     Protocol protocol() {
         Database database = context.directoryDatabase();
         Favourites favourites = new Favourites(database);
         DeletedFiles deleted = new DeletedFiles(database, new Trash(directory, database));
+        Previews previews = new Previews(database, drives, thumbnails, deleted);
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
+                previews,
                 new FileProperties(new DataFingerprint(database))));
         return new SyncProtocol(List.of(
                 new ServerRoutes(),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
                 new UserRoutes(new Profiles(database)),
                 new TrashRoutes(database, drives, deleted),
+                previews,
                 new TreeRoutes(database, dav, listings, drives, responder,
                         new FavouriteMethods(favourites, listings))), access.authenticator());
     }

@@ -27,6 +27,7 @@ public record Thumbnail(String mediaType, byte[] bytes) {
     private static final long MAX_PIXELS = 30_000_000;  // a progressive JPEG needs up to 8 bytes off heap per pixel
     private static final int MAX_SIDE = 30_000;  // decoders keep whole rows
     private static final int MAX_DECODED_SIDE = 1_280;  // decoders skip pixels to stay below this
+    private static final int MAX_TRANSPARENT_SIDE = 640;  // the result is a PNG, which can take 4 bytes per pixel
     private static final int MAX_PASSES = 16;  // a usual progressive JPEG has 10
     private static final int PNG_SIGNATURE_BYTES = 8;
     private static final int PNG_FRAME_BYTES = 12;  // the length, type and checksum of a block
@@ -105,8 +106,10 @@ public record Thumbnail(String mediaType, byte[] bytes) {
     }
 
     private static BufferedImage scale(BufferedImage picture, int size) throws IOException {
-        int side = Math.min(size, Math.max(picture.getWidth(), picture.getHeight()));
-        int type = picture.getColorModel().hasAlpha() ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
+        boolean hasAlpha = picture.getColorModel().hasAlpha();
+        int limit = hasAlpha ? Math.min(size, MAX_TRANSPARENT_SIDE) : size;
+        int side = Math.min(limit, Math.max(picture.getWidth(), picture.getHeight()));
+        int type = hasAlpha ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
         return net.coobird.thumbnailator.Thumbnails.of(picture).size(side, side).imageType(type).asBufferedImage();
     }
 

@@ -47,6 +47,13 @@ class ThumbnailTest {
     }
 
     @Test
+    void a_transparent_picture_stays_below_the_largest_size() throws IOException {
+        byte[] wide = Pictures.encode("png", new BufferedImage(1_280, 2, BufferedImage.TYPE_INT_ARGB));
+
+        assertThat(Pictures.read(Thumbnail.of(wide, 1_280).orElseThrow().bytes()).getWidth()).isEqualTo(640);
+    }
+
+    @Test
     void refuses_too_many_pixels_and_other_formats() {
         assertThat(List.of(blackPng(6_000, 5_001), blackPng(30_001, 1), Pictures.of("bmp", 2, 2), new byte[0]))
                 .allMatch(file -> Thumbnail.of(file, 96).isEmpty());
