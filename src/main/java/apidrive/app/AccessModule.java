@@ -79,6 +79,7 @@ final class AccessModule implements AutoCloseable {
     private final JwtSigner jwts;
     private final Authenticator authenticator;
     private final Grants grants;
+    private final Search search;
     private final Optional<Mailer> mailer;
 
     AccessModule(NodeContext context, ClientAddresses addresses, PolicyModule policy) {
@@ -90,6 +91,7 @@ final class AccessModule implements AutoCloseable {
         this.masterKey = context.directory().masterKey();
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
+        this.search = new Search(directory, policies());
         this.mailer = config.access().smtp().map(Mailer::new);
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, policies(), new LoginThrottle(directory, clock),
@@ -125,6 +127,10 @@ final class AccessModule implements AutoCloseable {
         return policy.policies();
     }
 
+    Search search() {
+        return search;
+    }
+
     Authenticator authenticator() {
         return authenticator;
     }
@@ -149,7 +155,7 @@ final class AccessModule implements AutoCloseable {
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
-                new SearchResource(authenticator, new Search(database, policies())),
+                new SearchResource(authenticator, search),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 policy.resource(),
                 new AccountAdminResource(accounts, passwords, spaces, policy.stored(), config.url()));

@@ -11,6 +11,8 @@ import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
 import apidrive.api.sync.files.Previews;
+import apidrive.api.sync.files.SearchField;
+import apidrive.api.sync.files.SearchMethod;
 import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.login.LoginRoutes;
@@ -45,7 +47,8 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new UserRoutes(new Profiles(database)),
                 new TrashRoutes(database, drives, deleted),
                 previews,
-                new TreeRoutes(database, dav, listings, drives, responder,
-                        new FavouriteMethods(favourites, listings))), access.authenticator());
+                new SearchField(database, access.search()),
+                new TreeRoutes(database, dav, listings, drives, responder, new FavouriteMethods(favourites, listings),
+                        new SearchMethod(access.search(), listings))), access.authenticator());
     }
 }

@@ -2,7 +2,6 @@ package apidrive.api.files;
 
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -22,11 +21,9 @@ import jakarta.ws.rs.core.Context;
 @Produces(Format.JSON_TYPE)
 public final class SearchResource {
     private static final int MAX_LIMIT = 1_000;
-    private static final int MAX_RUNNING = 2;  // each search keeps a processor of the database busy
 
     private final Authenticator authenticator;
     private final Search search;
-    private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, "too many searches are waiting");
 
     public SearchResource(Authenticator authenticator, Search search) {
         this.authenticator = authenticator;
@@ -40,7 +37,7 @@ public final class SearchResource {
         authenticator.requireSignInUnlessPublic(request);
         Caller caller = authenticator.caller(request, Optional.empty());
         int maxMatches = (int) FileRequest.number("limit", limit, MAX_LIMIT);
-        Page<Search.Match> result = searchLimit.run(() -> search.find(text, caller, maxMatches));
+        Page<Search.Match> result = search.find(text, caller, maxMatches);
         return new Document().with("Entries", result.items().stream().map(SearchResource::describe).toList())
                 .with("IsComplete", !result.hasMore());
     }

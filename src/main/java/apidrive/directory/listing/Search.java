@@ -1,23 +1,22 @@
 package apidrive.directory.listing;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.text.Normalizer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.common.name.FileName;
+import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
@@ -31,12 +30,12 @@ import apidrive.directory.FileRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
-import apidrive.directory.right.Right;
 import apidrive.directory.share.Share;
 
 /**
  * Finds files and folders by a part of their name: in the caller's own and group spaces, in the shares that the caller
- * has received, and in {@code public} unless the drive is private. It leaves out encrypted spaces. Thread-safe.
+ * has received, and in {@code public} unless the drive is private. It leaves out encrypted spaces. It also runs
+ * each {@link TreeQuery}, so that all searches of a node wait in one queue. Thread-safe.
  *
  * <p>It scans the names, in parallel if there are many. A trigram index would be faster, but every installation and
  * backup would need the extension pg_trgm, and inserting an entry would take over four times as long.
@@ -99,8 +98,7 @@ public final class Search {
             """ + MATCHES.formatted("below", "true", FileRows.LISTED_COLUMNS);
     /** After this, no further space or share is searched. Other clients decide how large most of these are. */
     private static final Duration MAX_TIME = Duration.ofSeconds(10);
-    private static final int MAX_TEXT_LENGTH = 255;
-    private static final int LAST_ASCII = 127;
+    private static final int MAX_RUNNING = 2;  // each search keeps a processor of the database busy
 
     /** A file or folder that was found. */
     public record Match(FilePath path, Entry entry) {
@@ -108,6 +106,7 @@ public final class Search {
 
     private final Database database;
     private final Policies policies;
+    private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, "too many searches are waiting");
 
     public Search(Database database, Policies policies) {
         this.policies = policies;
@@ -116,21 +115,18 @@ public final class Search {
 
     /**
      * Returns a page of the entries whose name contains the text, ignoring case, in composed or decomposed Unicode.
-     * If the search times out, the page has the matches so far, and says that there may be more. Throws MALFORMED.
+     * If the search times out, the page has the matches so far, and says that there may be more. Throws MALFORMED
+     * and BUSY.
      */
     public Page<Match> find(String text, Caller caller, int limit) {
-        if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
-            throw MALFORMED.because("the text to search for must have 1 to " + MAX_TEXT_LENGTH + " characters");
-        }
-        FileName.requireCharacters(text);
+        NamePattern pattern = NamePattern.of(text);
         if (text.contains("/")) {
             return Page.empty();  // no name contains a slash, but the key of each folder does
         }
         PageBuilder<Match> page = new PageBuilder<>(PageLimit.ofAnswer(limit),
                 match -> match.path().pageBytes() + match.entry().textBytes());
         try {
-            return database.inTransaction(connection ->
-                    TimeLimit.run(connection, MAX_TIME, same -> fill(connection, page, text, caller)));
+            return inTurn(connection -> fill(connection, page, pattern, caller));
         } catch (SqlFailure e) {
             if (e.is(SqlFailure.QUERY_CANCELED)) {
                 return new Page<>(page.page().items(), true);
@@ -139,15 +135,34 @@ public final class Search {
         }
     }
 
-    private Page<Match> fill(Connection connection, PageBuilder<Match> page, String text, Caller caller)
+    /**
+     * Returns the numbers of the entries that a query finds, in its order. The result is never cut short: this throws
+     * BUSY if the queue is full, and TOO_LARGE if the query finds too much or takes too long.
+     */
+    public List<Long> find(TreeQuery query, Caller caller) {
+        try {
+            return inTurn(connection -> query.run(connection, caller));
+        } catch (SqlFailure e) {
+            throw e.is(SqlFailure.QUERY_CANCELED)
+                    ? TOO_LARGE.because("the search took too long; search in a smaller folder", e) : e;
+        }
+    }
+
+    private <T> T inTurn(Database.Work<T> search) {
+        return searchLimit.run(() -> database.inTransaction(connection -> TimeLimit.run(connection, MAX_TIME, same -> {
+            Sql.first(connection, SETTINGS, row -> row.getString(1));
+            TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
+            return search.on(connection);
+        })));
+    }
+
+    private Page<Match> fill(Connection connection, PageBuilder<Match> page, NamePattern pattern, Caller caller)
             throws SQLException {
-        Sql.first(connection, SETTINGS, row -> row.getString(1));
-        TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
         int wanted = page.wanted();
         Set<FilePath> seen = new HashSet<>();  // shares can overlap
         Iterator<FilePath> places = places(connection, caller).iterator();
         while (!page.isComplete() && places.hasNext()) {
-            matches(connection, PathLookup.find(connection, places.next(), caller), text, wanted).stream()
+            matches(connection, PathLookup.find(connection, places.next(), caller), pattern, wanted).stream()
                     .filter(match -> seen.add(match.path())).forEach(page::add);
         }
         return page.page();
@@ -175,56 +190,22 @@ public final class Search {
     }
 
     /** Reads all rows at once, at most 5 MB, because PostgreSQL never runs the query of a cursor in parallel. */
-    private static List<Match> matches(Connection connection, PathLookup.Found place, String text, int limit)
+    private static List<Match> matches(Connection connection, PathLookup.Found place, NamePattern pattern, int limit)
             throws SQLException {
-        if (!place.isVisible() || place.path().isFolder() && !place.inherited().has(Right.SEE)) {
+        if (!TreeQuery.isSearchable(place)) {
             return List.of();
         }
         String space = place.path().space();
-        List<String> forms = Stream.of(text, Normalizer.normalize(text, Normalizer.Form.NFC),
-                Normalizer.normalize(text, Normalizer.Form.NFD)).distinct().toList();  // a Mac writes names in NFD
-        Array patterns = connection.createArrayOf("text",
-                forms.stream().flatMap(form -> likePatterns(form).stream()).toArray());
-        String regex = forms.stream().map(Search::regex).collect(Collectors.joining("|"));
         return place.path().isTop()
-                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), patterns, regex,
-                        place.space(), limit)
+                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), pattern.likePatterns(),
+                        pattern.regex(), place.space(), limit)
                 : Sql.rows(connection, IN_SHARE, row -> match(space, row), place.space(), place.last(), place.space(),
-                        patterns, regex, limit);
+                        pattern.likePatterns(), pattern.regex(), limit);
     }
 
     private static Match match(String space, ResultSet row) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(1));
         return new Match(path, new Entry(row.getLong(3), path.name(), Instants.instant(row, 2),
                 path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name()))));
-    }
-
-    /**
-     * Returns LIKE patterns as a quick first filter. Letters outside ASCII keep their case in {@code lower_key}, so
-     * the first such letter gets one pattern for each of its cases, and later ones become wildcards.
-     */
-    private static List<String> likePatterns(String text) {
-        List<String> patterns = List.of("%");
-        for (int point : text.codePoints().toArray()) {
-            List<String> forms = cases(point).mapToObj(Search::likeLiteral).distinct().toList();
-            List<String> endings = patterns.size() > 1 && forms.size() > 1 ? List.of("_") : forms;
-            patterns = patterns.stream().flatMap(pattern -> endings.stream().map(pattern::concat)).toList();
-        }
-        return patterns.stream().map(pattern -> pattern + "%").toList();
-    }
-
-    private static String likeLiteral(int point) {
-        return Character.toString(point > LAST_ASCII ? point : Character.toLowerCase(point))
-                .replaceAll("[%_\\\\]", "\\\\$0");
-    }
-
-    /** Returns the exact filter. It lists the cases of each letter, so the database's locale does not matter. */
-    private static String regex(String text) {
-        return text.codePoints().mapToObj(point -> cases(point).mapToObj("\\U%08X"::formatted)
-                .collect(Collectors.joining("", "[", "]"))).collect(Collectors.joining());
-    }
-
-    private static IntStream cases(int point) {
-        return IntStream.of(point, Character.toLowerCase(point), Character.toUpperCase(point)).distinct();
     }
 }

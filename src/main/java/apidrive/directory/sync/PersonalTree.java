@@ -154,6 +154,15 @@ public final class PersonalTree {
         });
     }
 
+    /** Returns the files and folders of the drive that make up a path of the tree. Throws FILE_NOT_FOUND. */
+    public List<FilePath> places(String path) {
+        if (!path.isEmpty() || !hasMounts) {
+            return List.of(get(path).resource().path());
+        }
+        return Stream.concat(Stream.of(top).filter(any -> !mounts().own().isEncrypted()),
+                mountsByName().keySet().stream().map(this::resolve)).toList();
+    }
+
     /** Returns the names of the own space and of the groups, except those that are encrypted. */
     public List<String> spaces() {
         return Stream.concat(Stream.of(mounts().own()), mounts().byName().values().stream())

@@ -34,7 +34,7 @@ public final class AuthHeaders {
     static final String CSRF = "X-CSRF-Token";
     private static final Pattern BEFORE_SIGNATURE = Pattern.compile("[,:]");
     private static final String CLOUDSTRYPE_CSRF = "X-CSRFToken";
-    public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "PROPFIND", "REPORT");
+    public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "PROPFIND", "REPORT", "SEARCH");
 
     private AuthHeaders() {
     }

@@ -43,6 +43,12 @@ public record Previews(Database database, Drives drives, Thumbnails thumbnails, 
         return Map.of("nc:has-preview", entry -> Optional.of(isLikely(entry)));
     }
 
+    /** Returns the URL of a small thumbnail; empty if the entry is not likely to have one. */
+    static Optional<String> url(TreeEntry entry, SyncCall call) {
+        return Optional.of(call.driveUrl() + BY_ID + "?fileId=" + entry.resource().id())
+                .filter(any -> isLikely(entry));
+    }
+
     private static boolean isLikely(TreeEntry entry) {
         return entry.resource().rights().has(Right.READ)
                 && entry.resource().version().map(FileVersion::object).filter(Thumbnails::isLikely).isPresent();

@@ -26,7 +26,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 
 /** WebDAV on the tree of the signed-in person. */
 public record TreeRoutes(Database database, DavMethods dav, Listings listings, Drives drives,
-        ObjectResponder responder, FavouriteMethods favourites) implements SyncRoutes {
+        ObjectResponder responder, FavouriteMethods favourites, SearchMethod search) implements SyncRoutes {
     private static final String OVERWRITE = "Overwrite";
 
     @Override
@@ -38,10 +38,14 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
     /** The phones ask here whether their password works. */
     private Answer top(SyncCall call) throws IOException {
         if (call.http().getMethod().equals("OPTIONS")) {
-            return DavMethods.options();
+            // The Android app searches only if this header lists the method.
+            return DavMethods.options().with("Allow", "OPTIONS, GET, HEAD, PROPFIND, SEARCH");
         }
-        TreeRequest.of(call, database);
-        call.requireMethod("GET", "HEAD", "PROPFIND");
+        TreeRequest request = TreeRequest.of(call, database);
+        call.requireMethod("OPTIONS", "GET", "HEAD", "PROPFIND", "SEARCH");
+        if (call.http().getMethod().equals("SEARCH")) {
+            return search.answer(request);
+        }
         return !call.http().getMethod().equals("PROPFIND") ? Answer.of(200)
                 : Multistatus.answer(Multistatus.ofPropfind(call.http()).folder(call.root() + "/remote.php/dav/"));
     }

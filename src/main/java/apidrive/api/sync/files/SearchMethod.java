@@ -1,0 +1,33 @@
+package apidrive.api.sync.files;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.directory.listing.Search;
+import apidrive.directory.listing.TreeQuery;
+import apidrive.directory.sync.PersonalTree;
+import apidrive.http.Answer;
+
+/** SEARCH (RFC 5323), with which the phones fill their gallery, and find recent files, names and ids. Thread-safe. */
+public record SearchMethod(Search search, Listings listings) {
+    private static final String PAGINATE = "X-NC-Paginate";
+
+    /** The iOS app asks for pages in header fields. Each page is a search of its own, so it needs no token. */
+    Answer answer(TreeRequest request) throws IOException {
+        PersonalTree tree = request.tree();
+        SearchBody body = new SearchBody(request.http(), tree.caller());
+        Multistatus wanted = body.wanted();
+        boolean isPage = "true".equals(request.http().getHeader(PAGINATE));
+        long skipped = isPage ? header(request, "-Offset").orElse(0L) : 0;
+        long count = isPage ? header(request, "-Count").orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
+        List<Long> ids = search.find(new TreeQuery(tree.places(body.scope()), body.condition(), body.order(),
+                body.offset() + skipped, Math.max(0, Math.min(count, body.limit() - skipped))), tree.caller());
+        Answer answer = listings.answer(request, wanted, visitor -> tree.forEachById(ids, visitor));
+        return isPage ? answer.with(PAGINATE, "true") : answer;
+    }
+
+    private static Optional<Long> header(TreeRequest request, String suffix) {
+        return Optional.ofNullable(request.http().getHeader(PAGINATE + suffix)).map(SearchBody::count);
+    }
+}

@@ -1,0 +1,84 @@
+package apidrive.directory.listing;
+
+import static apidrive.common.problem.Problem.TOO_LARGE;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathState;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * A search by any {@link Condition}, at and below some files and folders. {@link Search} runs it. It visits only these
+ * folders, so that the response time reveals nothing about others.
+ *
+ * @param places those that the caller may not see are left out
+ * @param order  entries that are equal in all of it are ordered by their numbers
+ * @param offset how many entries to skip
+ * @param limit  the most entries to return; any number, but see {@link #MAX_RESULTS}
+ */
+public record TreeQuery(List<FilePath> places, Condition condition, List<Order> order, long offset, long limit) {
+    /** More results are an error, because an app takes a missing file for a deleted one. Each takes 30 bytes. */
+    public static final int MAX_RESULTS = 20_000;
+
+    /** Leaves out the top folders of spaces and entries with an empty name, which no listing shows. */
+    private static final String MATCHES = """
+            WITH RECURSIVE place AS (
+                SELECT found.* FROM (SELECT DISTINCT * FROM unnest(?::integer[], ?::bigint[])) AS given (of_space, id),
+                       LATERAL (SELECT * FROM directory.entry WHERE space = of_space AND entry = id LIMIT 1) AS found),
+            folder AS (
+                SELECT space, entry FROM place WHERE version IS NULL
+                 UNION
+                SELECT child.* FROM folder, LATERAL (
+                       SELECT space, entry FROM directory.entry
+                        WHERE space = folder.space AND parent = folder.entry AND right(key, 1) = '/' AND key <> '/'
+                        ORDER BY key OFFSET 0) AS child),
+            found AS (
+                SELECT * FROM place WHERE (space, parent) NOT IN (SELECT * FROM folder)
+                 UNION ALL
+                SELECT child.* FROM folder, LATERAL (
+                       SELECT * FROM directory.entry WHERE space = folder.space AND parent = folder.entry
+                        ORDER BY key OFFSET 0) AS child)
+            SELECT found.entry
+              FROM found LEFT JOIN LATERAL (
+                   SELECT content, media_type, mtime, stored_at FROM directory.version
+                    WHERE space = found.space AND entry = found.entry AND version = found.version
+                    LIMIT 1) AS current ON true
+             WHERE found.key NOT IN ('', '/') AND (%s)
+             ORDER BY %s found.entry OFFSET ? LIMIT ?""";
+
+    /** One key of the order. */
+    public record Order(Condition.Field field, boolean isDescending) {
+    }
+
+    List<Long> run(Connection connection, Caller caller) throws SQLException {
+        List<Found> visible = PathState.find(connection,
+                        places.stream().map(place -> new PathLookup.Request(place, caller)).toList())
+                .stream().map(PathState::found).filter(TreeQuery::isSearchable).toList();
+        List<Object> values = new ArrayList<>(List.of(Sql.array(connection, "integer", visible, Found::space),
+                Sql.array(connection, "bigint", visible, Found::last)));
+        values.addAll(condition.values);
+        values.addAll(List.of(offset, Math.min(limit, MAX_RESULTS + 1)));
+        String keys = order.stream().map(key -> key.field().sql + (key.isDescending() ? " DESC, " : ", "))
+                .collect(Collectors.joining());
+        List<Long> ids =
+                Sql.rows(connection, MATCHES.formatted(condition.sql, keys), row -> row.getLong(1), values.toArray());
+        if (ids.size() > MAX_RESULTS) {
+            throw TOO_LARGE.because("the search finds more than " + MAX_RESULTS + " files; ask for fewer at a time");
+        }
+        return ids;
+    }
+
+    /** Whether the caller may see a place with all that it contains. */
+    static boolean isSearchable(Found place) {
+        return place.isVisible() && (!place.path().isFolder() || place.inherited().has(Right.SEE));
+    }
+}
