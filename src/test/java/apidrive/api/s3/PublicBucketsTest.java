@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
+import software.amazon.awssdk.services.s3.model.CORSRule;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.OwnershipControlsRule;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -218,7 +219,8 @@ class PublicBucketsTest {
         other.client().deleteBucket(delete -> delete.bucket("had-no-rules"));
         owner.createBucket(create -> create.bucket("had-no-rules").acl("public-read"));
         owner.putBucketCors(put -> put.bucket("had-no-rules").corsConfiguration(cors ->
-                cors.corsRules(rule -> rule.allowedOrigins("https://owner.example").allowedMethods("GET"))));
+                cors.corsRules(CORSRule.builder().allowedOrigins("https://owner.example").allowedMethods("GET")
+                        .build())));
         TestClient page = anonymous.with("Origin", "https://other.example", "Access-Control-Request-Method", "GET");
 
         assertThat(page.status("OPTIONS", "/s3/had-no-rules/a")).isEqualTo(403);
