@@ -1,5 +1,5 @@
--- Multipart uploads of S3. Each part is an encrypted object with its own pin. Completing an upload stores the list of
--- its parts as a content, and moves the parts from the upload to that content.
+-- Multipart uploads of S3 and of sync apps. Each part is an encrypted object with its own pin. Completing an upload
+-- stores the list of its parts as a content, and moves the parts from the upload to that content.
 
 CREATE TABLE directory.multipart_upload (
     space              integer          NOT NULL REFERENCES directory.space,
@@ -23,16 +23,18 @@ CREATE TABLE directory.multipart_upload (
     PRIMARY KEY (space, upload)
 );
 
--- Find the uploads that have expired, and the unfinished uploads of a space.
+-- Find the uploads that have expired, the unfinished uploads of a space, and the space of a sync app's upload.
 CREATE INDEX multipart_upload_by_end ON directory.multipart_upload (ends_at);
 CREATE INDEX multipart_upload_unfinished ON directory.multipart_upload (space) WHERE entity_tag IS NULL;
+CREATE INDEX multipart_upload_of_app ON directory.multipart_upload (upload) WHERE bucket = '';
 
 COMMENT ON TABLE directory.multipart_upload IS
-    'One row per multipart upload. It stays for a day after completion, so that a retry gets the same answer';
+    'One row per multipart upload. That of S3 stays for a day after completion, so that a retry gets its answer';
 COMMENT ON COLUMN directory.multipart_upload.space IS 'Space whose quota the parts count against';
-COMMENT ON COLUMN directory.multipart_upload.upload IS 'Random id of the upload';
-COMMENT ON COLUMN directory.multipart_upload.bucket IS 'Bucket of the object';
-COMMENT ON COLUMN directory.multipart_upload.key IS 'Key of the object';
+COMMENT ON COLUMN directory.multipart_upload.upload IS
+    'Random id; for a sync app, a hash of its credential and its name for it';
+COMMENT ON COLUMN directory.multipart_upload.bucket IS 'Bucket of the object; empty: the upload of a sync app';
+COMMENT ON COLUMN directory.multipart_upload.key IS 'Key of the object; for a sync app, the path of the file';
 COMMENT ON COLUMN directory.multipart_upload.media_type IS 'Media type that the client gave';
 COMMENT ON COLUMN directory.multipart_upload.headers IS 'HTTP headers that each download of the object repeats';
 COMMENT ON COLUMN directory.multipart_upload.metadata IS 'Metadata that the client gave';
@@ -68,6 +70,7 @@ CREATE TABLE directory.part (
     checksum  jsonb       NOT NULL,
     stored_at timestamptz NOT NULL,
     payer     text,
+    name      text,
     CHECK (num_nulls(upload, content) = 1),
     PRIMARY KEY (space, pin),
     UNIQUE (space, upload, number),
@@ -96,3 +99,4 @@ COMMENT ON COLUMN directory.part.checksum IS 'Checksums of the plain bytes, by t
 COMMENT ON COLUMN directory.part.payer IS
     'The account that stored the part, for pending_release if the part never becomes a file';
 COMMENT ON COLUMN directory.part.stored_at IS 'When the bytes were stored';
+COMMENT ON COLUMN directory.part.name IS 'Name that a sync app gave to the part of an unfinished upload; else null';

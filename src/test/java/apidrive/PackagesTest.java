@@ -33,6 +33,7 @@ import apidrive.directory.PathLookup;
 import apidrive.directory.Trash;
 import apidrive.directory.log.ChangeTable;
 import apidrive.directory.s3.MultipartRows;
+import apidrive.directory.s3.PartRows;
 import apidrive.drive.Services;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
@@ -101,7 +102,8 @@ class PackagesTest {
     static final ArchRule ONLY_THE_DIRECTORY_TOUCHES_ITS_ROWS = noClasses()
             .that().resideOutsideOfPackage("apidrive.directory..")
             .should().dependOnClassesThat().belongToAnyOf(Change.class, ChangeTable.class, EntryRows.class,
-                    FileLookup.class, FileRows.class, LockRows.class, MultipartRows.class, PathLookup.class);
+                    FileLookup.class, FileRows.class, LockRows.class, MultipartRows.class, PartRows.class,
+                    PathLookup.class);
 
     @ArchTest
     static void no_package_imports_one_above_it(JavaClasses classes) {

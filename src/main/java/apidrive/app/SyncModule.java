@@ -15,6 +15,7 @@ import apidrive.api.sync.files.SearchField;
 import apidrive.api.sync.files.SearchMethod;
 import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
+import apidrive.api.sync.files.UploadRoutes;
 import apidrive.api.sync.login.LoginRoutes;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
@@ -24,6 +25,7 @@ import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
 import apidrive.directory.sync.Profiles;
+import apidrive.directory.sync.SyncUploads;
 import apidrive.drive.Thumbnails;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
@@ -45,6 +47,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new ServerRoutes(),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
                 new UserRoutes(new Profiles(database)),
+                new UploadRoutes(database, new SyncUploads(directory, database), dav, drives, responder),
                 new TrashRoutes(database, drives, deleted),
                 previews,
                 new SearchField(database, access.search()),

@@ -24,7 +24,7 @@ public final class Contents implements PinnedObjects {
                                               AND state = 'active' AND release_at IS NULL)
              ORDER BY pin LIMIT ?""";
     private static final String UNFINISHED = """
-            SELECT name || '/' || bucket || '/' || key || ' (an unfinished upload)'
+            SELECT concat_ws('/', space.name, NULLIF(bucket, ''), key) || ' (an unfinished upload)'
               FROM directory.part JOIN directory.multipart_upload USING (space, upload)
               JOIN directory.space USING (space)
              WHERE pin = ?""";

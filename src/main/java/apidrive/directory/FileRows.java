@@ -118,12 +118,12 @@ public final class FileRows {
 
     private static ObjectDigests digests(ResultSet row) throws SQLException {
         byte[] sha256 = row.getBytes("sha256");
+        byte[] sha1 = row.getBytes("sha1");
         String multipartTag = row.getString("multipart_tag");
         if (multipartTag != null) {
             int parts = Integer.parseInt(multipartTag.substring(multipartTag.indexOf('-') + 1));
-            return ObjectDigests.ofParts(sha256, parts);
+            return ObjectDigests.ofParts(sha256, parts).withSha1(Optional.ofNullable(sha1));
         }
-        byte[] sha1 = row.getBytes("sha1");
         byte[] sha512 = row.getBytes("sha512");
         return sha512 == null ? ObjectDigests.ofPrivate(Optional.ofNullable(sha1), sha256)
                 : ObjectDigests.of(sha1, sha256, sha512);

@@ -16,7 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
 
-/** The unfinished S3 multipart uploads in the caller's own space. */
+/** The unfinished multipart uploads of S3 and of sync apps in the caller's own space. */
 @Path("/api/drive/account/uploads")
 @Produces(Format.JSON_TYPE)
 public final class UnfinishedUploadResource {
@@ -31,7 +31,7 @@ public final class UnfinishedUploadResource {
     @GET
     public StreamingOutput list(@Context HttpServletRequest request) {
         return DocumentWriter.stream(uploads.unfinished(space(request), authenticator.requireCaller(request))
-                .map(one -> new Document().with("Id", one.id().toString()).with("Path", one.key().path().toString())
+                .map(one -> new Document().with("Id", one.id().toString()).with("Path", one.path())
                         .with("Size", one.size()).with("CreatedAt", one.createdAt()).with("EndsAt", one.endsAt())),
                 request);
     }

@@ -36,7 +36,7 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
     }
 
     private Multipart.Result complete(MultipartUploads uploads, List<ListedPart> listed) throws IOException {
-        Multiparts.WithParts stored = uploads.withParts(0, MultipartUploads.MAX_PARTS);
+        Multiparts.WithParts stored = uploads.withParts(0, Multipart.MAX_PARTS);
         Multipart.Result result;
         try {
             result = stored.upload().result().isPresent() ? stored.upload().result().get()
@@ -57,7 +57,7 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
         requireSize(chosen.size());
         Map<String, String> sums = MultipartChecksum.of(chosen.upload().settings(), call.request())
                 .map(sum -> sum.combine(chosen.parts())).orElse(Map.of());
-        return call.drive().parts().join(chosen,
+        return call.drive().parts().join(chosen, chosen.upload().settings().label(), Optional.empty(),
                 list -> storage.multiparts().complete(chosen, call.caller(), list, sums, condition))
                 .orElseThrow(() -> BUSY.because("a part was replaced during the completion; try again", RETRY));
     }

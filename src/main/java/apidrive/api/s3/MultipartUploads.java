@@ -36,7 +36,6 @@ import apidrive.http.Answer;
 
 /** Starts and aborts multipart uploads, and stores and lists their parts. */
 record MultipartUploads(S3Storage storage, S3Call call) {
-    static final int MAX_PARTS = 10_000;
 
     private static final int MAX_LISTED = 1_000;
     private static final String ALGORITHM = "x-amz-checksum-algorithm";
@@ -124,8 +123,8 @@ record MultipartUploads(S3Storage storage, S3Call call) {
 
     /** Returns the parameter {@code partNumber}. Throws MALFORMED. */
     static int partNumber(S3Request request) {
-        return request.number("partNumber").filter(number -> number >= 1 && number <= MAX_PARTS)
-                .orElseThrow(() -> MALFORMED.because("partNumber must be between 1 and " + MAX_PARTS));
+        return request.number("partNumber").filter(number -> number >= 1 && number <= Multipart.MAX_PARTS)
+                .orElseThrow(() -> MALFORMED.because("partNumber must be between 1 and " + Multipart.MAX_PARTS));
     }
 
     /** As at Amazon, only a CRC can cover the whole object, and a CRC-64 always does. */

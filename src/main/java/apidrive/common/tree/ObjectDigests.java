@@ -11,8 +11,8 @@ import apidrive.common.wire.Document;
 
 /**
  * The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. Public bytes have SHA-1, SHA-256 and
- * SHA-512, by which clients find them. A private file has its SHA-256, and its SHA-1 if the protocol of the upload
- * needed that; or only a composite hash if it was uploaded in parts. Ciphertext has none.
+ * SHA-512, by which clients find them. A private file has its SHA-256, or a composite hash if it was uploaded in
+ * parts; and its SHA-1 if the protocol of the upload needed that. Ciphertext has none.
  *
  * @param composite the SHA-256 of the SHA-256s of N parts, followed by {@code -N}
  */
@@ -55,6 +55,10 @@ public record ObjectDigests(Optional<String> sha1, Optional<String> sha256, Opti
     public static ObjectDigests ofParts(byte[] hash, int parts) {
         return new ObjectDigests(Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.of(HexFormat.of().formatHex(hash) + "-" + parts));
+    }
+
+    public ObjectDigests withSha1(Optional<byte[]> hash) {
+        return new ObjectDigests(hash.map(HexFormat.of()::formatHex), sha256, sha512, composite);
     }
 
     /** Hashes a whole public object. */

@@ -15,7 +15,7 @@ import apidrive.directory.store.PieceSets;
  * Gives a space its own rows for contents of another space. Both then use the same pins, and a pin is released when
  * the last space stops using it. The transaction must have the exclusive locks of both spaces.
  */
-final class SharedContents {
+public final class SharedContents {
     /** The row locks keep jobs from replacing a pin or moving the bytes to stores before the commit. */
     private static final String COPY = """
             INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
@@ -57,6 +57,11 @@ final class SharedContents {
         int parts = Sql.run(connection, COPY_PARTS, to, ids, from);
         target.rows().add(added.size() + parts + PieceSets.share(connection, from, to, ids));
         target.addStored(added.stream().mapToLong(Added::size).sum());
+        noteCopies(connection, from, to);
+    }
+
+    /** Notes that the space {@code to} gets bytes that were stored for the space {@code from}. */
+    public static void noteCopies(Connection connection, int from, int to) throws SQLException {
         Sql.run(connection, NOTE_COPIES, to, from);
     }
 }

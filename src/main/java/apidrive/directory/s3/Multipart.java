@@ -14,17 +14,22 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
 import apidrive.directory.ObjectLock;
+import apidrive.directory.PrivateContent;
+import apidrive.directory.VersionDraft;
 import apidrive.directory.access.CannedAcl;
 import apidrive.object.PartList;
 
 /**
- * A multipart upload of S3.
+ * A multipart upload of S3 or of a sync app.
  *
+ * @param key    for a sync app, the bucket is empty, and the key is the whole path
  * @param space  number of its space
  * @param result empty while the upload is unfinished
  */
 public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Settings settings,
         Optional<Result> result) {
+    public static final int MAX_PARTS = 10_000;
+
     /**
      * The properties of the object, which the client sends when it starts the upload.
      *
@@ -42,6 +47,18 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
     /** A stored part, with its MD5 in hexadecimal digits and its checksums by the names of their algorithms. */
     public record Part(int number, UUID pin, PartList.Part object, String md5, Digest sha256,
             Map<String, String> checksum, Instant storedAt) {
+        /** The part with the bytes that a client has just stored. */
+        public static Part of(int number, VersionDraft bytes, Map<String, String> checksum, Instant now) {
+            PrivateContent content = bytes.encrypted().orElseThrow();
+            PartList.Part object = new PartList.Part(bytes.object().root(), bytes.object().size(), content.encoding());
+            Digest sha256 = bytes.object().digests().sha256().flatMap(Digest::parse).orElseThrow();
+            return new Part(number, bytes.content(), object, content.entityTag(), sha256, checksum, now);
+        }
+
+        public Part withNumber(int other) {
+            return new Part(other, pin, object, md5, sha256, checksum, storedAt);
+        }
+
         public long size() {
             return object.size();
         }
@@ -53,6 +70,10 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
 
     /** An unfinished upload in a list; {@code size} counts the bytes of its parts. */
     public record Summary(UUID id, ObjectKey key, long size, Instant createdAt, Instant endsAt) {
+        /** The path of the file below its space. */
+        public String path() {
+            return key.bucket().isEmpty() ? key.key() : key.path().toString();
+        }
     }
 
     /**

@@ -11,7 +11,6 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.CleanupTurns;
-import apidrive.directory.Spaces;
 import apidrive.directory.history.Quota;
 
 /** Deletes multipart uploads that have expired, one in each step. Spaces take turns. */
@@ -42,7 +41,7 @@ public final class MultipartCleanupJob implements Job {
 
     @Override
     public String description() {
-        return "Deletes S3 multipart uploads that have not received a part for a day";
+        return "Deletes multipart uploads that have not received a part for a day";
     }
 
     @Override

@@ -1,5 +1,7 @@
 package apidrive.directory.s3;
 
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,6 +27,8 @@ import apidrive.directory.right.Caller;
 public final class MultipartRows {
     /** How long an upload stays after its last change. */
     static final Duration LIFETIME = Duration.ofDays(1);
+    /** Unfinished uploads in a space. Limits the memory that their list needs. */
+    private static final int MAX_UNFINISHED = 10_000;
 
     private static final String INSERT = """
             INSERT INTO directory.multipart_upload (space, upload, bucket, key, media_type, headers, metadata, tags,
@@ -71,7 +75,7 @@ public final class MultipartRows {
     private MultipartRows() {
     }
 
-    static void insert(Change change, Multipart upload) throws SQLException {
+    public static void insert(Change change, Multipart upload) throws SQLException {
         Multipart.Settings settings = upload.settings();
         Sql.run(change.connection(), INSERT, upload.space(), upload.id(), upload.key().bucket(), upload.key().key(),
                 settings.label().mediaType(), FileRows.json(settings.label().headers()),
@@ -85,14 +89,15 @@ public final class MultipartRows {
     }
 
     /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */
-    static Multipart get(Connection connection, int space, UUID id, Caller caller, Instant now) throws SQLException {
+    public static Multipart get(Connection connection, int space, UUID id, Caller caller, Instant now)
+            throws SQLException {
         UUID credential = caller.credential().orElse(null);
         return Sql.first(connection, FIND, row -> upload(row, space, id), credential, space, id, now,
                 seesOnlyOwn(caller), credential).orElseThrow(Multipart::notFound);
     }
 
     /** Locks an upload until the transaction ends, and postpones its expiry. Throws UPLOAD_NOT_FOUND. */
-    static Multipart lock(Change change, int space, UUID id) throws SQLException {
+    public static Multipart lock(Change change, int space, UUID id) throws SQLException {
         if (Sql.run(change.connection(), RENEW, change.now().plus(LIFETIME), space, id, change.now()) == 0) {
             throw Multipart.notFound();
         }
@@ -115,8 +120,12 @@ public final class MultipartRows {
                 upload.space(), upload.id());
     }
 
-    static long countUnfinished(Connection connection, int space) throws SQLException {
-        return Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow();
+    /** Throws QUOTA_EXCEEDED if the space has too many unfinished uploads. Others leave room for the owner. */
+    public static void requireFewEnough(Connection connection, int space, boolean isOwner) throws SQLException {
+        int most = isOwner ? MAX_UNFINISHED : MAX_UNFINISHED / 2;
+        if (Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow() >= most) {
+            throw QUOTA_EXCEEDED.because("a space has at most " + most + " unfinished uploads");
+        }
     }
 
     /** Returns a page of the unfinished uploads of a space, the oldest first. */
@@ -154,7 +163,7 @@ public final class MultipartRows {
     }
 
     /** Deletes a locked upload with the parts that it still has; returns the bytes that this frees. */
-    static long delete(Connection connection, int space, UUID id, Instant releaseAt) throws SQLException {
+    public static long delete(Connection connection, int space, UUID id, Instant releaseAt) throws SQLException {
         long freed = PartRows.deleteAll(connection, space, id, releaseAt);
         Sql.run(connection, DELETE, space, id);
         return freed;

@@ -1,7 +1,5 @@
 package apidrive.directory.s3;
 
-import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,7 +12,6 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
-import apidrive.common.wire.Digest;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
@@ -22,13 +19,11 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.Precondition;
-import apidrive.directory.PrivateContent;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.access.ObjectAcl;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.object.PartList;
 
 /**
  * The multipart uploads of private spaces. Each change is one transaction that locks the upload's row, so each part
@@ -38,9 +33,6 @@ import apidrive.object.PartList;
  * Thread-safe.
  */
 public final class Multiparts {
-    /** Unfinished uploads in a space. Limits the memory that their list needs. */
-    private static final int MAX_UNFINISHED = 10_000;
-
     /** An upload and its parts in order, read at one moment. A complete upload has no parts. */
     public record WithParts(Multipart upload, List<Multipart.Part> parts) {
 
@@ -71,10 +63,7 @@ public final class Multiparts {
             if (!settings.tags().isEmpty()) {
                 change.require(Action.ANNOTATE);
             }
-            int most = caller.isGuest() ? MAX_UNFINISHED / 2 : MAX_UNFINISHED;  // leaves room for the owner
-            if (MultipartRows.countUnfinished(change.connection(), space) >= most) {
-                throw QUOTA_EXCEEDED.because("a space has at most " + most + " unfinished uploads");
-            }
+            MultipartRows.requireFewEnough(change.connection(), space, !caller.isGuest());
             Multipart upload = new Multipart(space, UUID.randomUUID(), key, change.now(), settings, Optional.empty());
             MultipartRows.insert(change, upload);
             return upload;
@@ -124,12 +113,8 @@ public final class Multiparts {
     /** Adds stored bytes as a part, which replaces an earlier part with this number. */
     public Multipart.Part putPart(Multipart upload, Caller caller, int number, VersionDraft bytes,
             Map<String, String> checksum) {
-        PrivateContent content = bytes.encrypted().orElseThrow();
-        PartList.Part object = new PartList.Part(bytes.object().root(), bytes.object().size(), content.encoding());
-        Digest sha256 = bytes.object().digests().sha256().flatMap(Digest::parse).orElseThrow();
         return directory.change(Action.UPLOAD, upload.key().path(), caller, change -> {
-            Multipart.Part part = new Multipart.Part(number, bytes.content(), object, content.entityTag(), sha256,
-                    checksum, change.now());
+            Multipart.Part part = Multipart.Part.of(number, bytes, checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
             return part;
         });

@@ -21,7 +21,7 @@ import apidrive.object.ContentKey;
 import apidrive.object.PartList;
 
 /** Reads and changes rows of {@code part}. The calling method owns the transaction, and locks the upload to write. */
-final class PartRows {
+public final class PartRows {
     private static final String SELECT = """
             SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex') AS md5, sha256, checksum::text,
                    stored_at
@@ -37,8 +37,9 @@ final class PartRows {
               FROM (SELECT ?::uuid) AS given (pin)
              WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = given.pin)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = given.pin)""";
-    private static final String MOVE =
-            "UPDATE directory.part SET upload = NULL, content = ? WHERE space = ? AND pin = ANY (?)";
+    private static final String MOVE = """
+            UPDATE directory.part SET upload = NULL, name = NULL, content = ?, number = given.number
+              FROM unnest(?::uuid[], ?::integer[]) AS given (pin, number) WHERE space = ? AND part.pin = given.pin""";
     private static final String DELETE_ONE =
             "DELETE FROM directory.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, payer, size";
     private static final String DELETE_ALL =
@@ -47,7 +48,7 @@ final class PartRows {
     private PartRows() {
     }
 
-    static List<Multipart.Part> ofUpload(Connection connection, Multipart upload, int after, int limit)
+    public static List<Multipart.Part> ofUpload(Connection connection, Multipart upload, int after, int limit)
             throws SQLException {
         return Sql.rows(connection, OF_UPLOAD, PartRows::part, upload.space(), upload.id(), after, limit);
     }
@@ -57,14 +58,14 @@ final class PartRows {
     }
 
     /** Returns the bytes of the parts that do not have this number. */
-    static long sizeOfOthers(Connection connection, Multipart upload, int number) throws SQLException {
+    public static long sizeOfOthers(Connection connection, Multipart upload, int number) throws SQLException {
         return Sql.first(connection, OTHERS, row -> row.getLong(1), upload.space(), upload.id(), number).orElse(0L);
     }
 
     /** Adds a part, and deletes an earlier one with its number. Throws BUSY if its pin is already in use. */
-    static void put(Change change, Multipart upload, Multipart.Part part) throws SQLException {
+    public static void put(Change change, Multipart upload, Multipart.Part part) throws SQLException {
         Connection connection = change.connection();
-        long freed = delete(connection, change.releaseAt(), DELETE_ONE, upload.space(), upload.id(), part.number());
+        delete(change, upload, part.number());
         PartList.Part object = part.object();
         int rows = Sql.run(connection, INSERT, upload.space(), upload.id(), part.number(), object.root().bytes(),
                 object.size(), object.encoding().key().bytes(), object.encoding().isCompressed(), part.md5(),
@@ -73,15 +74,22 @@ final class PartRows {
         if (rows == 0) {
             throw FileRows.pinInUse();
         }
-        change.addParts(part.size() - freed);
+        change.addParts(part.size());
         change.rows().add(1);
     }
 
+    /** Deletes the part with this number, if there is one. */
+    public static void delete(Change change, Multipart upload, int number) throws SQLException {
+        change.addParts(-delete(change.connection(), change.releaseAt(), DELETE_ONE, upload.space(), upload.id(),
+                number));
+    }
+
     /** Moves parts to a content, which counts their bytes from now on. Deletes the other parts of the upload. */
-    static void moveToContent(Change change, Multipart upload, List<Multipart.Part> parts, UUID content)
+    public static void moveToContent(Change change, Multipart upload, List<Multipart.Part> parts, UUID content)
             throws SQLException {
         Connection connection = change.connection();
-        Sql.run(connection, MOVE, content, upload.space(), connection.createArrayOf("uuid", pins(parts).toArray()));
+        Sql.run(connection, MOVE, content, Sql.array(connection, "uuid", parts, Multipart.Part::pin),
+                Sql.array(connection, "integer", parts, Multipart.Part::number), upload.space());
         change.addParts(-parts.stream().mapToLong(Multipart.Part::size).sum());
         change.addParts(-deleteAll(connection, upload.space(), upload.id(), change.releaseAt()));
     }
@@ -91,7 +99,7 @@ final class PartRows {
         return delete(connection, releaseAt, DELETE_ALL, space, upload);
     }
 
-    static Set<UUID> pins(List<Multipart.Part> parts) {
+    public static Set<UUID> pins(List<Multipart.Part> parts) {
         return parts.stream().map(Multipart.Part::pin).collect(Collectors.toSet());
     }
 

@@ -22,6 +22,8 @@ import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.PartList;
+import apidrive.object.read.MovedObjects;
+import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.UploadPreconditions;
 
@@ -40,19 +42,28 @@ public final class PartJoiner {
         return contents.write(part, upload, false);
     }
 
-    /** Stores the list of the parts; {@code commit} then runs the transaction that adds the file. Throws TOO_LARGE. */
-    public <T> T join(Multiparts.WithParts chosen, Function<VersionDraft, T> commit) throws IOException {
+    /** Starts reading the bytes of the parts. Checks no rights. The caller must close the result. */
+    public RangeReader read(Multiparts.WithParts chosen) {
+        return services.reader().openRange(objects(chosen), MovedObjects.NONE, 0, chosen.size());
+    }
+
+    /**
+     * Stores the list of the parts; {@code commit} then runs the transaction that adds the file. Throws TOO_LARGE.
+     *
+     * @param sha1 that of all bytes, if the caller has {@linkplain #read read} them
+     */
+    public <T> T join(Multiparts.WithParts chosen, Label label, Optional<byte[]> sha1,
+            Function<VersionDraft, T> commit) throws IOException {
         Multipart upload = chosen.upload();
         services.writer().requireAllowed(chosen.size(), UploadPreconditions.NONE);
         contents.admitPin(upload.key().space());
-        Multipart.Settings settings = upload.settings();
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
         String tag = Multipart.entityTag(chosen.parts().stream().map(Multipart.Part::md5).toList());
         PrivateContent content = new PrivateContent(encoding, tag);
         ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), contents.caller(),
                 Optional.empty(), (stored, pin) -> {
-            StoredObject file = new StoredObject(stored.root(), chosen.size(), digests(chosen), settings.label());
-            return commit.apply(new VersionDraft(pin, file, Optional.of(content), settings.metadata()));
+            StoredObject file = new StoredObject(stored.root(), chosen.size(), digests(chosen).withSha1(sha1), label);
+            return commit.apply(new VersionDraft(pin, file, Optional.of(content), upload.settings().metadata()));
         });
         WriteConcern writeConcern = contents.writeConcern(services.directory().settings(upload.key().space()));
         HashingStream list = HashingStream.of(new ByteArrayInputStream(PartList.encode(objects(chosen))));

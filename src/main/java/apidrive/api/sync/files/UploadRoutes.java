@@ -1,0 +1,188 @@
+package apidrive.api.sync.files;
+
+import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.api.dav.Checksums;
+import apidrive.api.dav.DavMethods;
+import apidrive.api.dav.DavRequest;
+import apidrive.api.dav.PutBody;
+import apidrive.api.sync.SyncCall;
+import apidrive.api.sync.SyncRoutes;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.Digest;
+import apidrive.directory.FilePath;
+import apidrive.directory.right.Caller;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
+import apidrive.directory.sync.Mount;
+import apidrive.directory.sync.PersonalTree;
+import apidrive.directory.sync.SyncUploads;
+import apidrive.drive.upload.Destination;
+import apidrive.drive.upload.PartJoiner;
+import apidrive.drive.upload.Upload;
+import apidrive.http.Answer;
+import apidrive.http.Drives;
+import apidrive.http.FileUrl;
+import apidrive.http.HttpDate;
+import apidrive.http.KnownParameters;
+import apidrive.http.UploadRequest;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.route.Route;
+import apidrive.object.read.RangeReader;
+
+/**
+ * Uploads in parts, which the apps call chunks. MKCOL starts one, PUT adds a part to it, PROPFIND lists the parts that
+ * have arrived, and a MOVE of {@code .file} in it writes the file.
+ */
+public record UploadRoutes(Database database, SyncUploads uploads, DavMethods dav, Drives drives,
+        ObjectResponder responder) implements SyncRoutes {
+    private static final String UPLOADS = "/remote.php/dav/uploads";
+    private static final Pattern UPLOAD_AND_PART = Pattern.compile(UPLOADS + "/[^/]+/([^/]{1,255})(?:/([^/]*))?");
+    private static final String TOTAL_LENGTH = "OC-Total-Length";
+    /** Stands for the file in the list of unfinished uploads, until the app names it. */
+    private static final String UNKNOWN_FILE = "(upload of a sync app)";
+
+    @Override
+    public Map<String, Route> routes() {
+        return Map.of(UPLOADS + "/*", this::answer);
+    }
+
+    private Answer answer(SyncCall call) throws IOException {
+        TreeRequest request = TreeRequest.of(call, database);
+        request.requireOwn(UPLOADS);
+        KnownParameters.require(call.http());
+        Matcher path = UPLOAD_AND_PART.matcher(call.path());
+        if (!path.matches()) {
+            throw NOT_FOUND.because("an upload is a folder below your name, and contains only its parts");
+        }
+        String part = Objects.requireNonNullElse(path.group(2), "");
+        return part.isEmpty() ? answerForUpload(request, path.group(1))
+                : answerForPart(request, path.group(1), part);
+    }
+
+    private Answer answerForUpload(TreeRequest request, String name) throws IOException {
+        request.call().requireMethod("MKCOL", "PROPFIND", "DELETE");
+        Caller caller = request.tree().caller();
+        return switch (request.http().getMethod()) {
+            case "MKCOL" -> start(request, name);
+            case "PROPFIND" -> list(request, name);
+            default -> {
+                uploads.abort(uploads.get(name, caller), caller);
+                yield Answer.of(204);
+            }
+        };
+    }
+
+    private Answer answerForPart(TreeRequest request, String name, String part) throws IOException {
+        Caller caller = request.tree().caller();
+        if (part.equals(".file")) {
+            request.call().requireMethod("MOVE");
+            return complete(request, uploads.get(name, caller));
+        }
+        request.call().requireMethod("PUT", "DELETE");
+        Multipart upload = uploads.get(name, caller);
+        if (request.http().getMethod().equals("DELETE")) {
+            uploads.deletePart(upload, part, caller);
+            return Answer.of(204);
+        }
+        UploadRequest.requireUnencoded(request.http());
+        PutBody body = PutBody.of(request.http());
+        Destination<Multipart.Part> destination = new Destination<>(upload.key().space(),
+                () -> uploads.room(upload, part, caller), bytes -> uploads.putPart(upload, part, bytes, caller));
+        drives.of(caller, request.http()).parts().write(destination,
+                new Upload(body, body.length(), Label.NONE, Map.of()));
+        return Answer.of(201);
+    }
+
+    private Answer start(TreeRequest request, String name) {
+        long length = PutBody.length(request.http(), TOTAL_LENGTH).orElse(0L);
+        if (!uploads.start(name, possibleFiles(request), length, request.tree().caller())) {
+            throw METHOD_NOT_ALLOWED.because("this upload exists").with("Allow", "PROPFIND, DELETE");
+        }
+        return Answer.of(201);
+    }
+
+    /** Older apps name the file only at the end. It may be for a group that has more room than the person. */
+    private static List<FilePath> possibleFiles(TreeRequest request) {
+        PersonalTree tree = request.tree();
+        if (request.http().getHeader("Destination") != null) {
+            return List.of(tree.resolve(request.urls().destinationText(request.http())));
+        }
+        Stream<FilePath> groups = tree.mountsByName().values().stream()
+                .filter(mount -> mount.kind() == Mount.Kind.GROUP).map(mount -> FilePath.parse(mount.space(), ""));
+        return Stream.concat(Stream.of(tree.resolve("")), groups).map(top -> top.child(UNKNOWN_FILE)).toList();
+    }
+
+    private Answer list(TreeRequest request, String name) throws IOException {
+        Multistatus wanted = Multistatus.ofPropfind(request.http());
+        Multipart upload = uploads.get(name, request.tree().caller());
+        Map<String, Multipart.Part> parts =
+                Multistatus.wantsChildren(request.http()) ? uploads.withParts(upload).parts() : Map.of();
+        String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
+                + FileUrl.encoded(name) + "/";
+        return Multistatus.answer(request.http(), output -> {
+            output.add(wanted.folder(href));
+            for (Map.Entry<String, Multipart.Part> part : parts.entrySet()) {
+                Map<String, Object> values = Map.of("d:resourcetype", "", "d:getcontentlength", part.getValue().size(),
+                        "d:getlastmodified", HttpDate.of(part.getValue().storedAt()));
+                output.add(wanted.response(href + part.getKey(), key -> Optional.ofNullable(values.get(key))));
+            }
+        });
+    }
+
+    private Answer complete(TreeRequest request, Multipart upload) throws IOException {
+        Caller caller = request.tree().caller();
+        DavRequest file = TreeRoutes.upload(dav, request, request.urls().destinationText(request.http()));
+        return dav.put(file, (label, stat, condition) -> {
+            Multiparts.WithParts sent = uploads.withParts(upload).numbered();
+            file.drive().requireWritable(file.path(), sent.size(), condition);
+            Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());
+            Multiparts.WithParts chosen =
+                    new Multiparts.WithParts(uploads.moveTo(file.path(), upload, caller), sent.parts());
+            return file.drive().parts().join(chosen, label, sha1,
+                    list -> uploads.complete(chosen, file.path(), list.withDefaults(stat), condition, caller));
+        });
+    }
+
+    /**
+     * Checks the length, and the checksum if the app sends one; that takes reading all bytes, and yields their SHA-1.
+     * Deletes an upload that is wrong, or the app would resume it again and again.
+     */
+    private Optional<byte[]> verify(TreeRequest request, Multiparts.WithParts sent, PartJoiner joiner)
+            throws IOException {
+        long length = PutBody.length(request.http(), TOTAL_LENGTH).orElse(sent.size());
+        if (sent.parts().isEmpty() || length != sent.size()) {
+            throw MALFORMED.because("parts are missing: the upload has " + sent.size() + " bytes");
+        }
+        if (request.http().getHeader(Checksums.HEADER) == null) {
+            return Optional.empty();
+        }
+        responder.countDownload();
+        try (RangeReader parts = joiner.read(sent)) {
+            PutBody bytes = new PutBody(request.http(), parts.stream(), length);
+            bytes.hasher().add(Digest.begin("SHA-1"));
+            bytes.transferTo(OutputStream.nullOutputStream());
+            return Optional.of(bytes.hasher().digest("SHA-1"));
+        } catch (ProblemException e) {
+            if (DIGEST_MISMATCH.matches(e)) {
+                uploads.abort(sent.upload(), request.tree().caller());
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,271 @@
+package apidrive.directory.sync;
+
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.Digest;
+import apidrive.directory.Action;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Precondition;
+import apidrive.directory.Spaces;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.history.Quota;
+import apidrive.directory.move.SharedContents;
+import apidrive.directory.right.Caller;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.MultipartRows;
+import apidrive.directory.s3.Multiparts;
+import apidrive.directory.s3.ObjectKey;
+import apidrive.directory.s3.PartRows;
+
+/**
+ * The uploads that sync apps send in parts, in the tables of {@link Multiparts}. An app names an upload and its parts
+ * itself, and may name the file only at the end. Each credential has its own uploads. Methods throw UPLOAD_NOT_FOUND,
+ * also if the caller may no longer write the file. Thread-safe.
+ */
+public record SyncUploads(Directory directory, Database database) {
+    /** A number, or a range of bytes as rclone writes it. */
+    private static final Pattern PART_NAME = Pattern.compile("\\d{1,18}(-\\d{1,18})?");
+    private static final Comparator<String> PART_ORDER = Comparator
+            .<String>comparingLong(name -> Long.parseLong(name.split("-")[0])).thenComparing(Function.identity());
+    private static final Multipart.Settings NO_SETTINGS =
+            new Multipart.Settings(Label.NONE, Map.of(), Map.of(), Optional.empty(), false);
+
+    private static final String SPACE = """
+            SELECT space FROM directory.multipart_upload WHERE upload = ? AND bucket = '' AND ends_at > ?
+             ORDER BY created_at DESC LIMIT 1""";
+    private static final String LOCK =
+            "SELECT FROM directory.multipart_upload WHERE space = ? AND upload = ? FOR UPDATE";
+    private static final String NAMES = "SELECT name, number FROM directory.part WHERE space = ? AND upload = ?";
+    /** The number of the part with a name, or else a free one. */
+    private static final String NUMBER = """
+            SELECT COALESCE(min(number) FILTER (WHERE name = ?), max(number) + 1, 1) FROM directory.part
+             WHERE space = ? AND upload = ?""";
+    private static final String SET_NAME = "UPDATE directory.part SET name = ? WHERE space = ? AND pin = ?";
+    private static final String MOVE_PARTS = """
+            WITH moved AS (UPDATE directory.part SET space = ? WHERE space = ? AND upload = ? RETURNING size)
+            SELECT count(*), COALESCE(sum(size), 0) FROM moved""";
+
+    /** An upload, and its parts by their names, in the order in which they are joined. */
+    public record Stored(Multipart upload, SortedMap<String, Multipart.Part> parts) {
+        /** The upload with its parts, numbered from 1. */
+        public Multiparts.WithParts numbered() {
+            List<Multipart.Part> all = List.copyOf(parts.values());
+            return new Multiparts.WithParts(upload,
+                    IntStream.range(0, all.size()).mapToObj(index -> all.get(index).withNumber(index + 1)).toList());
+        }
+    }
+
+    /**
+     * Starts an upload; returns false if it exists. Its parts count against the space of the first of {@code files}
+     * that has room for {@code length} bytes. Throws FORBIDDEN and QUOTA_EXCEEDED.
+     */
+    public boolean start(String name, List<FilePath> files, long length, Caller caller) {
+        FilePath file = database.inSnapshot(connection -> firstWithRoom(connection, files, length, caller));
+        UUID id = id(name, caller);
+        if (database.inSnapshot(connection -> find(connection, id, caller)).isPresent()) {
+            return false;
+        }
+        directory.run(Action.UPLOAD, top(file.space()), caller, change ->
+                insert(change, id, file, requireWritable(change.connection(), file, caller).space()));
+        return true;
+    }
+
+    /** Returns an upload without its parts. */
+    public Multipart get(String name, Caller caller) {
+        return database.inSnapshot(connection -> find(connection, id(name, caller), caller))
+                .orElseThrow(Multipart::notFound);
+    }
+
+    public Stored withParts(Multipart upload) {
+        return database.inSnapshot(connection -> {
+            Map<Integer, String> names = new HashMap<>();
+            Sql.each(connection, NAMES, row -> names.put(row.getInt(2), row.getString(1)), upload.space(),
+                    upload.id());
+            SortedMap<String, Multipart.Part> parts = new TreeMap<>(PART_ORDER);
+            PartRows.ofUpload(connection, upload, 0, Multipart.MAX_PARTS)
+                    .forEach(part -> parts.put(names.get(part.number()), part));
+            return new Stored(upload, parts);
+        });
+    }
+
+    /** Returns how many bytes a part may have, so that the file fits into the quota. Throws MALFORMED. */
+    public long room(Multipart upload, String part, Caller caller) {
+        return database.inSnapshot(connection -> {
+            long room = Spaces.roomFor(connection, requireWritable(connection, file(upload), caller));
+            int number = number(connection, upload, part);
+            return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
+        });
+    }
+
+    /** Adds stored bytes as a part, which replaces an earlier part of this name. Throws MALFORMED. */
+    public Multipart.Part putPart(Multipart upload, String name, VersionDraft bytes, Caller caller) {
+        return directory.change(Action.UPLOAD, top(upload.key().space()), caller, change -> {
+            Connection connection = change.connection();
+            requireWritable(connection, file(upload), caller);
+            MultipartRows.lock(change, upload.space(), upload.id());
+            Multipart.Part part = Multipart.Part.of(number(connection, upload, name), bytes, Map.of(), change.now());
+            PartRows.put(change, upload, part);
+            Sql.run(connection, SET_NAME, name, upload.space(), part.pin());
+            return part;
+        });
+    }
+
+    /** Deletes a part, if there is one of this name. Throws MALFORMED. */
+    public void deletePart(Multipart upload, String name, Caller caller) {
+        directory.run(Action.UPLOAD, top(upload.key().space()), caller, change -> {
+            MultipartRows.lock(change, upload.space(), upload.id());
+            PartRows.delete(change, upload, number(change.connection(), upload, name));
+        });
+    }
+
+    /** Deletes an upload with its parts. */
+    public void abort(Multipart upload, Caller caller) {
+        directory.run(Action.UPLOAD, top(upload.key().space()), caller, change -> {
+            MultipartRows.lock(change, upload.space(), upload.id());
+            delete(change, upload.space(), upload.id());
+        });
+    }
+
+    /** Returns the upload in the space of {@code file}, after moving its rows there if it was in another. */
+    public Multipart moveTo(FilePath file, Multipart upload, Caller caller) {
+        if (file.space().equals(upload.key().space())) {
+            return upload;
+        }
+        directory.transfer(top(upload.key().space()), file, caller, (source, target) -> {
+            Connection connection = target.connection();
+            int space = requireWritable(connection, file, caller).space();
+            MultipartRows.lock(source, upload.space(), upload.id());
+            insert(target, upload.id(), file, space);
+            Sql.each(connection, MOVE_PARTS, row -> {
+                target.rows().add(row.getInt(1));
+                target.addParts(row.getLong(2));
+                source.addParts(-row.getLong(2));
+            }, space, upload.space(), upload.id());
+            delete(source, upload.space(), upload.id());
+            SharedContents.noteCopies(connection, upload.space(), space);
+        });
+        return database.inSnapshot(connection -> find(connection, upload.id(), caller))
+                .orElseThrow(Multipart::notFound);
+    }
+
+    /**
+     * Writes a file in the upload's space, and ends the upload. Throws like {@link Directory#put}, and BUSY if a part
+     * has been replaced.
+     *
+     * @param list the stored list of the chosen parts
+     */
+    public WrittenVersion complete(Multiparts.WithParts chosen, FilePath file, VersionDraft list,
+            Precondition condition, Caller caller) {
+        Multipart upload = chosen.upload();
+        return directory.change(Action.WRITE, file, caller, change -> {
+            MultipartRows.lock(change, upload.space(), upload.id());
+            List<Multipart.Part> stored = PartRows.ofUpload(change.connection(), upload, 0, Multipart.MAX_PARTS);
+            if (!PartRows.pins(stored).equals(PartRows.pins(chosen.parts()))) {
+                throw BUSY.because("the parts have changed while they were joined; try again");
+            }
+            change.rows().addRewrittenRows(stored.size());
+            WrittenVersion written = Directory.put(change, file, condition, list);
+            PartRows.moveToContent(change, upload, chosen.parts(), list.content());
+            delete(change, upload.space(), upload.id());
+            return written;
+        });
+    }
+
+    private Optional<Multipart> find(Connection connection, UUID id, Caller caller) throws SQLException {
+        Instant now = directory.now();
+        Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), id, now);
+        if (space.isEmpty()) {
+            return Optional.empty();
+        }
+        Multipart upload = MultipartRows.get(connection, space.get(), id, caller, now);
+        Found file = PathLookup.find(connection, file(upload), caller);
+        return Optional.of(upload).filter(any -> file.rights().has(file.rightToWrite()));
+    }
+
+    /** Replaces an upload with this id that has expired, or whose file can no longer be written. */
+    private static void insert(Change change, UUID id, FilePath file, int space) throws SQLException {
+        Sql.rows(change.connection(), LOCK, row -> row, space, id);
+        delete(change, space, id);
+        MultipartRows.requireFewEnough(change.connection(), space, file.space().equals(change.caller().name()));
+        MultipartRows.insert(change, new Multipart(space, id, new ObjectKey(file.space(), "", file.toString()),
+                change.now(), NO_SETTINGS, Optional.empty()));
+    }
+
+    private static void delete(Change change, int space, UUID id) throws SQLException {
+        change.addParts(-MultipartRows.delete(change.connection(), space, id, change.releaseAt()));
+    }
+
+    private static FilePath firstWithRoom(Connection connection, List<FilePath> files, long length, Caller caller)
+            throws SQLException {
+        for (FilePath file : files) {
+            if (Spaces.roomFor(connection, requireWritable(connection, file, caller)) >= length) {
+                return file;
+            }
+        }
+        throw Quota.exceeded();
+    }
+
+    private static Found requireWritable(Connection connection, FilePath file, Caller caller) throws SQLException {
+        if (file.isPublic()) {
+            throw FORBIDDEN.because("a public file cannot be uploaded in parts");
+        }
+        Found found = PathLookup.find(connection, file, caller);
+        found.require(found.rightToWrite());
+        return found;
+    }
+
+    private static int number(Connection connection, Multipart upload, String name) throws SQLException {
+        if (!PART_NAME.matcher(name).matches()) {
+            throw MALFORMED.because("the name of a part is a number, or a range of bytes such as 0-999");
+        }
+        int number = Sql.first(connection, NUMBER, row -> row.getInt(1), name, upload.space(), upload.id())
+                .orElseThrow();
+        if (number > Multipart.MAX_PARTS) {
+            throw TOO_LARGE.because("an upload has at most " + Multipart.MAX_PARTS + " parts; use larger ones");
+        }
+        return number;
+    }
+
+    private static UUID id(String name, Caller caller) {
+        UUID owner = caller.credential().or(caller::account).orElseThrow();
+        ByteBuffer hash = ByteBuffer.wrap(Digest.of((owner + name).getBytes(UTF_8)).bytes());
+        return new UUID(hash.getLong(), hash.getLong());
+    }
+
+    private static FilePath file(Multipart upload) {
+        return FilePath.parse(upload.key().space(), upload.key().key());
+    }
+
+    /** Changes name the top folder, because an encrypted space would refuse the path of a file that is not for it. */
+    private static FilePath top(String space) {
+        return FilePath.parse(space, "");
+    }
+}
