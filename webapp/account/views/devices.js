@@ -48,7 +48,7 @@ function instructions(onScan) {
       el('p', {}, 'API Drive works with the free Nextcloud apps. ', el('a', { href: GUIDE }, 'Read the guide')))),
     el('div', { class: 'pair' },
       card('screen', 'Computer', ['Install the Nextcloud app for Windows, macOS or Linux.',
-        'Choose “Log in”, and enter the address below.', 'Confirm in the browser that opens.'],
+        'Log in with the address below.', 'Confirm in the browser that opens.'],
       copyField('Address of this drive', ADDRESS)),
       card('phone', 'Phone or tablet', ['Install the Nextcloud app for Android or iOS.',
         'Choose “Log in”, then the QR code symbol.', 'Scan your code, or enter the address instead.'],

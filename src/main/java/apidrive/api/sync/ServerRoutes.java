@@ -18,6 +18,8 @@ public final class ServerRoutes implements SyncRoutes {
     @Override
     public Map<String, Route> routes() {
         return Map.of("/status.php", ServerRoutes::status, "/ocs/cloud/capabilities", ServerRoutes::capabilities,
+                "/drive/status.php", ServerRoutes::redirectFromPage,
+                "/account/status.php", ServerRoutes::redirectFromPage,
                 "/index.php/204", call -> Answer.of(204));  // by which an app recognizes a captive portal
     }
 
@@ -26,6 +28,12 @@ public final class ServerRoutes implements SyncRoutes {
         return Answer.of(new Document().with("installed", true).with("maintenance", false)
                 .with("needsDbUpgrade", false).with("version", VERSION + ".0").with("versionstring", VERSION)
                 .with("edition", "").with("productname", PRODUCT).with("extendedSupport", false), Format.JSON_TYPE);
+    }
+
+    /** The desktop app asks for the address in the browser, which is a page's. A permanent redirect corrects it. */
+    private static Answer redirectFromPage(SyncCall call) {
+        call.requireMethod("GET", "HEAD");
+        return Answer.of(301).with("Location", call.driveUrl() + "/status.php");
     }
 
     private static Answer capabilities(SyncCall call) {

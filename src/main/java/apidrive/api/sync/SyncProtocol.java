@@ -40,7 +40,7 @@ public final class SyncProtocol implements Protocol {
     public boolean claims(String method, String path) {
         int end = path.indexOf('/', 1);
         return end < 0 ? path.equals("/status.php") && !method.equals("PUT")
-                : FOLDERS.contains(path.substring(0, end));
+                : FOLDERS.contains(path.substring(0, end)) || routes.containsKey(path);
     }
 
     @Override

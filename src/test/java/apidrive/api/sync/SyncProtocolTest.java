@@ -2,6 +2,8 @@ package apidrive.api.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
@@ -32,6 +34,14 @@ class SyncProtocolTest {
 
         assertThat(status.members()).containsEntry("installed", true).containsEntry("productname", "API Drive");
         assertThat(TestClient.of(node).status("GET", "/index.php/204")).isEqualTo(204);
+    }
+
+    @Test
+    void the_address_of_a_page_leads_an_app_to_that_of_the_drive() {
+        for (String page : List.of("/drive", "/account")) {
+            assertThat(TestClient.of(node).get(page + "/status.php").is(301).header("Location"))
+                    .isEqualTo(node.uri("/status.php").toString());
+        }
     }
 
     @Test

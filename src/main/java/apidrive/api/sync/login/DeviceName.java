@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names a device after its User-Agent. The desktop app sends its computer's name, the phones only their system. */
+/** Names a device after its User-Agent. Some desktop apps send their computer's name, others only their system. */
 final class DeviceName {
     private static final int MAX_LENGTH = 64;  // of the name of a credential
     private static final String UNKNOWN = "Unknown device";

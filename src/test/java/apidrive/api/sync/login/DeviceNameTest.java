@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 
 class DeviceNameTest {
     @Test
-    void names_a_computer_after_its_host_and_a_phone_after_its_system() {
+    void names_a_device_after_its_host_or_else_its_system() {
         assertThat(name("Jörgs-PC (Desktop Client - Windows)")).isEqualTo("Jörgs-PC (Windows)");
+        assertThat(name("Mozilla/5.0 (Linux) mirall/35.0.0 (Nextcloud, debian)")).isEqualTo("Linux app");
         assertThat(name("Mozilla/5.0 (Android) Nextcloud-android/3.35.0")).isEqualTo("Android app");
         assertThat(name("Mozilla/5.0 (iOS) Nextcloud-iOS/7.1.0")).isEqualTo("iOS app");
     }
