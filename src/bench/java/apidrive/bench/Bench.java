@@ -90,7 +90,7 @@ public final class Bench implements Callable<Integer> {
                 List.of(new ObjectCosts(testbed, plan)),
                 List.of(new SmallObjects(testbed, plan)),
                 List.of(new ProtocolRates(testbed, plan)),
-                List.of(new ManyKeys(testbed), new LargeRewind(testbed)),
+                List.of(new ManyKeys(testbed), new LargeRewind(testbed), new SyncApps(testbed)),
                 List.of(new ProtocolMemory(testbed, plan)),
                 List.of(new IdleConnections(testbed, plan)),
                 List.of(Floods.inJetty(testbed, plan)),

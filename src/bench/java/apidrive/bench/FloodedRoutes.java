@@ -52,6 +52,8 @@ final class FloodedRoutes {
         all.put("large listing", number -> get(OWN + "tree/?recursive&limit=1000"));
         all.put("S3 listing", number -> List.of(owner.request(Protocol.S3, "GET", "tree?list-type=2")));
         all.put("PROPFIND", number -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")));
+        all.put("sync listing", number -> List.of(owner.request("PROPFIND", "/remote.php/webdav/tree/0/",
+                owner.basic(), "application/xml", new byte[0])));
         all.put("folder copy", number -> List.of(copy("tree/0/", "copy" + number + "/")));
         all.put("folder move", number -> List.of(owner.request(Protocol.DAV, "MKCOL", "old" + number),
                 dav("MOVE", "old" + number + "/", "Destination", Protocol.DAV.root + "new" + number + "/")));

@@ -34,12 +34,12 @@ record ManyKeys(Testbed testbed) implements Section {
             INSERT INTO directory.entry (space, parent, key, version, stored_at)
             SELECT space, entry, to_char(number, 'FM000000'), 1, now()
               FROM folder, generate_series(first, first + %3$d - 1) AS number""";
-    private static final String CONTENTS = """
+    static final String CONTENTS = """
             INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5)
             SELECT space, md5(entry::text)::uuid, hash, 1, substr(hash, 1, 20), hash, hash || hash, now(), hash,
                    substr(hash, 1, 16)
               FROM directory.entry, sha256(int8send(entry)) AS hash WHERE version = 1""";
-    private static final String VERSIONS = """
+    static final String VERSIONS = """
             INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
             SELECT space, entry, 1, md5(entry::text)::uuid, 'text/plain', '{}', now()
               FROM directory.entry WHERE version = 1""";

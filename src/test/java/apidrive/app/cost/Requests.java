@@ -27,6 +27,7 @@ final class Requests implements AutoCloseable {
     private final S3Client s3;
     private final String bucket;
     private final TestClient dav;
+    private final TestClient app;
     private final TestClient files;
     private final TestClient filesWithQuota;
     private final TestClient browser;
@@ -38,7 +39,8 @@ final class Requests implements AutoCloseable {
         bucket = alice.newBucket();
         String folder = "alice/" + bucket + "/";
         TestClient stranger = alice.person().signedOut();
-        dav = stranger.basic(appPassword(alice.person())).under("/dav/" + folder);
+        app = stranger.basic(appPassword(alice.person()));
+        dav = app.under("/dav/" + folder);
         files = stranger.bearer(credential(alice.person(), "token")).under(FILES + folder);
         browser = alice.person().under(FILES + folder);
         s3Put(FOLDER + "first", bytes(1));
@@ -92,6 +94,8 @@ final class Requests implements AutoCloseable {
             case "WebDAV PROPFIND 0" -> () -> dav.call("PROPFIND", key, null, "Depth", "0").is(207);
             case "WebDAV PROPFIND 1" -> repeated(() -> dav.call("PROPFIND", FOLDER, null, "Depth", "1").is(207));
             case "WebDAV DELETE" -> () -> dav.delete(key).is(204);
+            case "sync poll" -> repeated(() -> app.call("PROPFIND", "/remote.php/webdav", null, "Depth", "0").is(207));
+            case "sync user" -> () -> app.get("/ocs/v1.php/cloud/user").is(200);
             case "native GET" -> () -> files.get(key).is(200);
             case "native GET, session" -> () -> browser.get(key).is(200);
             case "native HEAD" -> () -> files.head(key).is(200);

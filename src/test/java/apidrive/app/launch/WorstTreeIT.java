@@ -189,6 +189,19 @@ class WorstTreeIT {
     }
 
     @Test
+    void listings_of_sync_apps_have_every_item() {
+        TestClient recipient = stranger.basic(TestAccounts.appPassword(bob));
+
+        requireAll(stranger.basic(adasPassword).call("PROPFIND", "/remote.php/webdav/" + ADAS_FOLDER, null));
+        requireAll(stranger.basic(adasPassword).call("PROPFIND", "/remote.php/dav/trashbin/ada/trash", """
+                <propfind xmlns="DAV:"><prop><trashbin-filename xmlns="http://nextcloud.org/ns"/></prop></propfind>"""
+                .getBytes(UTF_8)));
+        requireAll(recipient.call("PROPFIND", "/remote.php/webdav/", null));
+        assertThat(concurrently(24, number -> recipient.with("Depth", "0").status("PROPFIND", "/remote.php/webdav/")))
+                .isSubsetOf(207, 503);
+    }
+
+    @Test
     void pages_of_s3_are_small_and_together_have_every_item() {
         try (S3Client s3 = S3Client.builder().endpointOverride(url.resolve("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(accessKey()).build()) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -146,6 +147,38 @@ class TreeRoutesTest {
     }
 
     @Test
+    void an_encrypted_space_is_left_out_but_the_groups_of_its_owner_sync() {
+        String upload = "/remote.php/dav/uploads/" + ada.name() + "/1/";
+        write(ada, "stands-for-an-encrypted-name");
+        encrypt(ada.name());
+
+        assertThat(ada.list("", TAG)).containsOnlyKeys(teamFolder);
+        assertThat(ada.property("", LETTERS)).doesNotContain("C", "K");
+        assertThat(ada.files().put("plain", "x").text()).contains("encrypted");
+        ada.client().call("MKCOL", upload, null).is(201);
+        ada.client().put(upload + "1", "large").is(201);
+        ada.client().with("Destination", ada.base() + encoded(teamFolder) + "a").call("MOVE", upload + ".file", null)
+                .is(201);
+        assertThat(bob.files().read(encoded(teamFolder) + "a")).isEqualTo("large");
+        encrypt(team);
+        assertThat(bob.list("", TAG)).isEmpty();
+    }
+
+    @Test
+    void a_listing_that_fails_after_its_start_never_ends_as_a_shorter_one() {
+        write(ada, "own");
+        node.directory().execute("""
+                UPDATE directory.right SET is_recursive = false
+                 WHERE space = (SELECT space FROM directory.space WHERE name = '%s')""".formatted(team));
+
+        try {
+            assertThat(ada.propfind(ada.base(), "1", TAG).status()).isNotEqualTo(207);
+        } catch (UncheckedIOException e) {
+            assertThat(ada.property("own", TAG)).as("only that connection was closed").isNotEmpty();
+        }
+    }
+
+    @Test
     void a_move_replaces_nothing_unless_it_says_so() {
         Stream.of("a", "b", "c/file", "d/file").forEach(path -> write(ada, path));
 
@@ -203,6 +236,11 @@ class TreeRoutesTest {
 
         assertThat(ada.files().call("MKCOL", "a/c", null).is(201).header("OC-FileId"))
                 .isEqualTo(ada.property("a/c", "oc:id"));
+    }
+
+    private static void encrypt(String space) {
+        node.directory().execute(
+                "UPDATE directory.space SET key_id = uuid_send(account) WHERE name = '" + space + "'");
     }
 
     private static void write(SyncApp owner, String path) {
