@@ -17,7 +17,8 @@ import { storage } from './views/storage.js';
 import { webhooks } from './views/webhooks.js';
 
 const VIEWS = new Map(Object.entries({ storage, devices, apps, webhooks, security, review }));
-const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*)?$/i; // the only allowed redirect targets after a sign-in
+// The only allowed redirect targets after a sign-in.
+const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|index\.php\/f\/\d+)?$/i;
 const byId = (id) => document.getElementById(id);
 
 const show = router(async () => {
@@ -82,7 +83,7 @@ function startOver(session) {
 /** Goes to the page that asked for the sign-in, or to the files. Never resolves: there is nothing to show here. */
 function proceed() {
   const back = BACK.exec(location.hash);
-  location.replace(back ? `../${back[1]?.replace('/', '/#') ?? ''}` : '../drive/');
+  location.replace(back ? `../${back[1]?.replace(/^(view|drive)\//i, '$&#') ?? ''}` : '../drive/');
   return new Promise(() => {});
 }
 

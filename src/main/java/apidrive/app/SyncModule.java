@@ -1,5 +1,6 @@
 package apidrive.app;
 
+import java.net.URI;
 import java.util.List;
 
 import apidrive.api.dav.DavMethods;
@@ -17,10 +18,16 @@ import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.files.UploadRoutes;
 import apidrive.api.sync.login.LoginRoutes;
+import apidrive.api.sync.sharing.InternalLinkRoutes;
+import apidrive.api.sync.sharing.RecipientRoutes;
+import apidrive.api.sync.sharing.ShareProperties;
+import apidrive.api.sync.sharing.ShareRoutes;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.Trash;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.share.ShareUpdates;
 import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
@@ -39,9 +46,11 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         Favourites favourites = new Favourites(database);
         DeletedFiles deleted = new DeletedFiles(database, new Trash(directory, database));
         Previews previews = new Previews(database, drives, thumbnails, deleted);
+        URI url = context.config().url();
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
                 previews,
+                new ShareProperties(database, url),
                 new FileProperties(new DataFingerprint(database))));
         return new SyncProtocol(List.of(
                 new ServerRoutes(),
@@ -50,6 +59,10 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives, responder),
                 new TrashRoutes(database, drives, deleted),
                 previews,
+                new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory), url,
+                        context.clock()),
+                new RecipientRoutes(new Accounts(database)),
+                new InternalLinkRoutes(database),
                 new SearchField(database, access.search()),
                 new TreeRoutes(database, dav, listings, drives, responder, new FavouriteMethods(favourites, listings),
                         new SearchMethod(access.search(), listings))), access.authenticator());

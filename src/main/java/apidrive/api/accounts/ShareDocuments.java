@@ -28,7 +28,7 @@ public final class ShareDocuments {
                 .with("With", share.with().orElse(null)).with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null)).with("CreatedBy", share.createdBy())
                 .with("CreatedAt", share.createdAt())
-                .with("HasPassword", share.link().flatMap(Share.Link::passwordHash).isPresent())
+                .with("HasPassword", share.hasPassword())
                 .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
                 .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
                 .with("IsInTrash", share.isInTrash()).with("IsSuspended", share.isSuspended())

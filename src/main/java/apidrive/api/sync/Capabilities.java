@@ -9,6 +9,8 @@ import apidrive.common.wire.Document;
 final class Capabilities {
     /** How often an idle app asks whether anything has changed. The desktop app reads it as milliseconds. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+    /** A new share only lets its recipient read. Without the bit for sharing, the desktop app would offer no share. */
+    private static final int READ_AND_SHARE = 1 + 16;
 
     private Capabilities() {
     }
@@ -19,8 +21,18 @@ final class Capabilities {
                         .with("webdav-root", "remote.php/webdav"))
                 .with("checksums", new Document().with("supportedTypes", List.of("SHA1", "SHA256", "MD5", "ADLER32"))
                         .with("preferredUploadType", "SHA1"))
+                .with("files_sharing", sharing())
                 .with("dav", dav())
                 .with("files", files());
+    }
+
+    private static Document sharing() {
+        return new Document().with("api_enabled", true).with("default_permissions", READ_AND_SHARE)
+                .with("resharing", false).with("group_sharing", true)
+                .with("user", new Document().with("send_mail", false))
+                .with("public", new Document().with("enabled", true).with("multiple_links", true)
+                        .with("upload", true).with("upload_files_drop", true).with("send_mail", false)
+                        .with("password", new Document().with("enforced", false)));
     }
 
     private static Document dav() {

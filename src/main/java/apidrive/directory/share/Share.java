@@ -15,6 +15,7 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.directory.EntryId;
 import apidrive.directory.FilePath;
+import apidrive.directory.right.Caller;
 import apidrive.directory.right.Rights;
 
 /**
@@ -55,9 +56,25 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                   SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
             """;
 
+    /** The bits of the id's first half that are not part of the {@link #number}. */
+    static final int BITS_AFTER_NUMBER = 33;
+
     /** The additional fields of a link. Its secret is encrypted with the master key. */
     public record Link(String encryptedSecret, Optional<String> passwordHash, Optional<Integer> maxDownloads,
             long downloads) {
+    }
+
+    /** The first 31 bits of the id, for clients that cannot store more. Two shares can have the same number. */
+    public int number() {
+        return (int) (id.getMostSignificantBits() >>> BITS_AFTER_NUMBER);
+    }
+
+    public boolean hasPassword() {
+        return link.flatMap(Link::passwordHash).isPresent();
+    }
+
+    public boolean isCreatedBy(Caller caller) {
+        return creator.isPresent() && creator.equals(caller.account());
     }
 
     /** Whether the share waits for a review, and has no rights until then. */

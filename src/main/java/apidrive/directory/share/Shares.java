@@ -140,8 +140,7 @@ public final class Shares {
      * they get it only from {@link #secretOfNew}: a stolen one could otherwise read the links of all others.
      */
     public Optional<String> secret(Share share, Caller caller) {
-        boolean isCreator = share.creator().isPresent() && share.creator().equals(caller.account());
-        return isCreator && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
+        return share.isCreatedBy(caller) && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
     }
 
     /** Returns the secret of a link that the caller has just created. */
@@ -232,15 +231,18 @@ public final class Shares {
     }
 
     private Share create(Grant grant, String subject, Optional<Share.Link> link, Caller caller) {
-        Rights rights = grant.rights();
+        requireValid(grant.rights(), grant.path());
+        return directory.change(Action.SHARE, grant.path(), caller,
+                change -> insert(change, grant, subject, link, caller));
+    }
+
+    static void requireValid(Rights rights, FilePath path) {
         if (rights.granted().isEmpty()) {
             throw MALFORMED.because("a share needs at least one right");
         }
-        if (rights.has(Right.ADD) && !grant.path().isFolder()) {
+        if (rights.has(Right.ADD) && !path.isFolder()) {
             throw MALFORMED.because("only a folder can have the right 'add'");
         }
-        return directory.change(Action.SHARE, grant.path(), caller,
-                change -> insert(change, grant, subject, link, caller));
     }
 
     /** Creates a share as a part of a change. */
@@ -301,7 +303,7 @@ public final class Shares {
         return actsAsAdministrator || caller.accountAndGroups(connection).contains(owner);
     }
 
-    private static String recipientAndRights(Share share) {
+    static String recipientAndRights(Share share) {
         if (share.subject().equals(Subjects.BUCKET)) {
             return Subjects.BUCKET;
         }

@@ -3,6 +3,7 @@ package apidrive.directory.sync;
 import java.time.Instant;
 
 import apidrive.directory.dav.Resource;
+import apidrive.directory.right.Caller;
 
 /**
  * A file or folder in a {@link PersonalTree}.
@@ -17,6 +18,11 @@ public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean
 
     public boolean isFolder() {
         return resource.path().isFolder();
+    }
+
+    /** Whether the person whose tree this is may share it. */
+    public boolean mayShare(Caller caller) {
+        return kind != Mount.Kind.SHARE && !caller.limit().isLimited();
     }
 
     /** The last name of the path; empty for the top. */

@@ -87,6 +87,17 @@ class AccountPagesIT {
     }
 
     @Test
+    void an_internal_link_leads_to_its_file_after_the_sign_in() {
+        TestClient ida = TestAccounts.invite(administrator(node), "ida");
+        ida.write(TestFiles.FILES + "ida/Notes/linked.txt", "text");
+
+        open("/index.php/f/" + ida.get(TestFiles.FILES + "ida/Notes/linked.txt?info").one("Id"));
+        browser.type("name", "ida", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+
+        browser.awaitText("linked.txt");
+    }
+
+    @Test
     void the_owner_sees_an_unfinished_upload_and_discards_it() {
         String path = "backups/" + MARKUP;
         try (TestS3 s3 = TestS3.on(node, "sam")) {

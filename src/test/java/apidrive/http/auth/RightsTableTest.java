@@ -142,7 +142,10 @@ class RightsTableTest {
                     sign-in | PROPPATCH ~, LOCK ~, UNLOCK ~""".replace("~", "/dav/public/{id}")),
             ProtocolName.SYNC, rows("""
                     nothing | GET /status.php, GET /index.php/204, GET /ocs/v1.php/cloud/capabilities
-                    account | GET /ocs/v2.php/cloud/user, HEAD /remote.php/dav, GET /remote.php/webdav/"""),
+                    account | GET /ocs/v2.php/apps/files_sharing/api/v1/sharees
+                    account | GET ~, POST ~, GET ~/1, PUT ~/1, DELETE ~/1
+                    account | GET /ocs/v2.php/cloud/user, HEAD /remote.php/dav, GET /remote.php/webdav/"""
+                    .replace("~", "/ocs/v2.php/apps/files_sharing/api/v1/shares")),
             ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             ProtocolName.SOS_BLOB,

@@ -72,10 +72,9 @@ public record FileProperties(DataFingerprint fingerprint) implements PropertySou
      */
     private static String permissions(TreeEntry entry, Caller caller) {
         Rights rights = entry.resource().rights();
-        boolean isShare = entry.kind() == Mount.Kind.SHARE;
         boolean mayDelete = rights.has(Right.DELETE) && !entry.isFixed();
         boolean mayRename = rights.has(Right.CHANGE) && !entry.isFixed();
-        return letters("S", isShare) + letters("R", !isShare && !caller.limit().isLimited())
+        return letters("S", entry.kind() == Mount.Kind.SHARE) + letters("R", entry.mayShare(caller))
                 + letters("G", rights.has(Right.READ)) + letters("D", mayDelete) + letters("N", mayRename)
                 + letters("V", mayRename && mayDelete && rights.has(Right.READ))
                 + (entry.isFolder() ? letters("CK", rights.has(Right.ADD)) : letters("W", rights.has(Right.CHANGE)));

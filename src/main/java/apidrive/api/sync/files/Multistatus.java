@@ -25,9 +25,9 @@ import org.w3c.dom.Element;
  * read only the first {@code propstat}.
  */
 public final class Multistatus {
-    /** The prefix of each namespace in which this server has properties. */
+    /** The prefix of each namespace in which this server has properties. The iOS app expects {@code x1}. */
     public static final Map<String, String> PREFIXES = Map.of("DAV:", "d", "http://owncloud.org/ns", "oc",
-            "http://nextcloud.org/ns", "nc", "http://open-collaboration-services.org/ns", "ocs");
+            "http://nextcloud.org/ns", "nc", "http://open-collaboration-services.org/ns", "x1");
     /**
      * The desktop app refuses a listing unless this header contains "application/xml; charset=utf-8". Tomcat removes
      * the space before a charset, but not from a quoted value.

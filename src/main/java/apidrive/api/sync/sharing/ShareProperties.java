@@ -1,0 +1,45 @@
+package apidrive.api.sync.sharing;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.api.s3.format.XmlElement;
+import apidrive.api.sync.files.PropertySource;
+import apidrive.api.sync.files.TreeRequest;
+import apidrive.common.sql.Database;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Rights;
+import apidrive.directory.sync.ShareTypes;
+import apidrive.directory.sync.TreeEntry;
+
+/**
+ * The properties from which an app draws its share icons and menus. Only a person who may share an entry learns of its
+ * shares.
+ *
+ * @param url the beginning of links
+ */
+public record ShareProperties(Database database, URI url) implements PropertySource {
+    @Override
+    public Map<String, Property> properties(TreeRequest request) {
+        Caller caller = request.tree().caller();
+        ShareTypes types = new ShareTypes(database);
+        return Map.of(
+                "oc:share-types", entry -> Optional.of(entry.mayShare(caller) ? elements(entry, types) : List.of()),
+                "x1:share-permissions", entry -> Optional.of(permissions(entry, caller)),
+                "oc:privatelink", entry -> Optional.of(url + InternalLinkRoutes.PATH + entry.resource().id()));
+    }
+
+    private static List<XmlElement> elements(TreeEntry entry, ShareTypes types) {
+        return types.of(entry.resource()).stream().map(type -> XmlElement.of("oc:share-type").withText(type.number()))
+                .toList();
+    }
+
+    /** Returns the most that the menu offers. */
+    private static int permissions(TreeEntry entry, Caller caller) {
+        Rights offered = Permissions.apply(Permissions.of(entry.resource().rights()), Rights.NONE,
+                entry.resource().path());
+        return Permissions.of(offered) | (entry.mayShare(caller) ? Permissions.SHARE : 0);
+    }
+}
