@@ -109,9 +109,10 @@ final class Batch {
                     .filter(folder -> folder.isLive() && Collections.disjoint(moving, folder.entries()))
                     .flatMap(folder -> folder.child(step.key(), step.entry()));
             Optional<Row> row = Optional.ofNullable(found.get(step.entry()));
-            boolean isPossible = to.isPresent() && (step.kind() == Step.Kind.PLACE
-                    ? row.isPresent() || step.key().endsWith("/")
-                    : row.isPresent() && !holders.containsKey(step.entry()) && fits(row.get(), to.get()));
+            boolean isPossible = to.isPresent() && (row.isEmpty()
+                    ? step.kind() == Step.Kind.PLACE && step.key().endsWith("/")
+                    : (step.kind() == Step.Kind.PLACE || !holders.containsKey(step.entry()))
+                            && fits(row.get(), to.get()));
             if (isPossible && places.add(List.of(step.parent(), step.key()))) {
                 possible.add(step);
             }
@@ -133,8 +134,9 @@ final class Batch {
 
     /** Whether all paths in a folder stay within their limits. The plan has checked only those of the earlier tree. */
     private boolean fits(Row row, EntryPath to) throws SQLException {
+        FilePath from = row.folder().isLive() ? row.path().path() : to.path().first(0);
         try {
-            FolderRows.requirePathsFit(connection, space, row.entry(), row.path().path(), to.path());
+            FolderRows.requirePathsFit(connection, space, row.entry(), from, to.path());
             return true;
         } catch (ProblemException tooLong) {
             return false;

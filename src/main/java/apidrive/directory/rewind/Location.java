@@ -19,8 +19,7 @@ import apidrive.directory.log.EntryPath;
 /**
  * Where a folder is now.
  *
- * @param path    in the trash, the path before the deletion. Empty if it exceeds the limits of a path, which can
- *                happen during a rewind, between the move of a folder and that of an entry in it
+ * @param path    in the trash, the path before the deletion. Empty if it exceeds the limits of a path
  * @param entries their numbers, from the top folder or the trash down to this folder
  * @param isLive  whether it is outside the trash
  */

@@ -156,6 +156,21 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void never_puts_a_folder_where_something_in_it_has_too_long_a_path() {
+        String deep = "ada/" + "d/".repeat(90);
+        String elsewhere = "ada/" + "e/".repeat(90);
+        String file = "folder/inner/" + "f/".repeat(20) + "file";
+        List.of(deep + "folder/", elsewhere + "inner/").forEach(folder -> directory.createFolder(path(folder), ada));
+        Instant moment = directory.now();
+        move(ada, deep + "folder/", "ada/folder/");
+        move(ada, elsewhere + "inner/", "ada/folder/inner/");
+        put(ada, "ada/" + file, 10);
+
+        assertThat(rewind("ada/d/", moment).skipped()).isEqualTo(2);
+        assertThat(tree()).containsKey(file);
+    }
+
+    @Test
     void skips_its_further_steps_at_four_times_the_limit_on_rows() {
         put(ada, "ada/file", 10);
         Instant moment = directory.now();
