@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 public final class Fold {
     private static final Logger LOG = LoggerFactory.getLogger(Fold.class);
     private static final int BATCH = 5_000;  // rows of each kind: a fraction of a second
+    /** A batch also loads the folders above its entries: up to 200 for each, at its old and its new place. */
+    private static final int MAX_LOADED = 20_000;
+    private static final int SMALL_BATCH = 50;
     private static final int BATCHES_OF_READER = 4;  // about a second; the job does the rest
     private static final int LOCK_CLASS = 0x666f6c64;  // "fold"; the locks of spaces have one key, and never collide
 
@@ -28,11 +32,13 @@ public final class Fold {
     private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
     private static final String WAITING = """
             SELECT number, entry, is_folder, action FROM directory.change
-             WHERE space = ? AND position = 0 ORDER BY number LIMIT %d""".formatted(BATCH);
+             WHERE space = ? AND position = 0 ORDER BY number LIMIT ?""";
     private static final String TAKE = """
             DELETE FROM directory.changed_entry
-             WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.changed_entry WHERE space = ? LIMIT %d))
-            RETURNING entry""".formatted(BATCH);
+             WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.changed_entry WHERE space = ? LIMIT ?))
+            RETURNING entry""";
+    private static final String PUT_BACK =
+            "INSERT INTO directory.changed_entry (space, entry) SELECT ?, unnest(?::bigint[])";
     private static final String SET_POSITIONS = """
             UPDATE directory.change SET position = head + step, files = counted
               FROM (SELECT COALESCE(max(position), 0) AS head FROM directory.change WHERE space = ?) AS last,
@@ -82,21 +88,28 @@ public final class Fold {
      */
     public static boolean run(Connection connection, int space) throws SQLException {
         Sql.rows(connection, LOCK, row -> row, space);
+        return run(connection, space, BATCH);
+    }
+
+    private static boolean run(Connection connection, int space, int batch) throws SQLException {
         // The log first: the entries that these rows have changed are then among those that the next statement finds.
-        List<Row> rows = Sql.rows(connection, WAITING, row -> new Row(row.getLong(1), row.getLong(2),
-                row.getBoolean(3), Action.of(row.getString(4))), space);
-        List<Long> entries = Sql.rows(connection, TAKE, row -> row.getLong(1), space);
-        if (entries.size() == BATCH) {
-            Totals.update(connection, space, entries);
-            return false;  // the rows of the log wait, because the counts of their folders may be incomplete
+        List<Row> waiting = Sql.rows(connection, WAITING, row -> new Row(row.getLong(1), row.getLong(2),
+                row.getBoolean(3), Action.of(row.getString(4))), space, batch);
+        List<Long> taken = Sql.rows(connection, TAKE, row -> row.getLong(1), space, batch);
+        // If more entries wait, so do the rows of the log, because the counts of their folders may be incomplete.
+        List<Row> rows = taken.size() == batch ? List.of() : waiting;
+        List<Long> entries = Stream.concat(taken.stream(), rows.stream()
+                .filter(row -> row.entry() != 0 && row.action() != Action.READ).map(Row::entry)).toList();
+        Optional<Totals> totals = Totals.update(connection, space, entries,
+                batch == SMALL_BATCH ? Integer.MAX_VALUE : MAX_LOADED);
+        if (totals.isEmpty()) {
+            Sql.run(connection, PUT_BACK, space, Sql.array(connection, "bigint", taken, entry -> entry));
+            return run(connection, space, Math.max(SMALL_BATCH, batch / 10));
         }
-        rows.stream().filter(row -> row.entry() != 0 && row.action() != Action.READ)
-                .forEach(row -> entries.add(row.entry()));
-        Totals totals = Totals.update(connection, space, entries);
         if (!rows.isEmpty()) {
             Sql.run(connection, SET_POSITIONS, space, Sql.array(connection, "bigint", rows, Row::number),
-                    Sql.array(connection, "bigint", rows, row -> row.files(totals)), space);
+                    Sql.array(connection, "bigint", rows, row -> row.files(totals.get())), space);
         }
-        return rows.size() < BATCH;
+        return taken.size() < batch && waiting.size() < batch;
     }
 }

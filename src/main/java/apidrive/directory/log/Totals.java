@@ -42,7 +42,8 @@ final class Totals {
                              FROM directory.version
                             WHERE space = file.space AND entry = file.entry AND version = file.version)
                      FROM directory.entry AS file WHERE space = loaded.space AND entry = loaded.entry
-                    LIMIT 1) AS present ON true""";
+                    LIMIT 1) AS present ON true
+             LIMIT ?""";
     private static final String SAVE = """
             INSERT INTO directory.total (space, tag, entry, parent, bytes, files, entries)
             SELECT ?, ? # entry, entry, NULLIF(parent, 0), bytes, files, entries
@@ -85,12 +86,20 @@ final class Totals {
                         sums.computeIfPresent(node.parent(), (folder, sum) -> sum.plus(1, sums.get(node.entry())))));
     }
 
-    /** Counts these entries anew, and changes their tags. The transaction must have the lock of {@link Fold}. */
-    static Totals update(Connection connection, int space, List<Long> entries) throws SQLException {
-        Totals totals = new Totals(entries.isEmpty() ? List.of() : Sql.rows(connection, LOAD, Totals::node, space,
-                connection.createArrayOf("bigint", entries.toArray())));
+    /**
+     * Counts these entries anew, and changes their tags. The transaction must have the lock of {@link Fold}. Changes
+     * nothing, and returns empty, if they and the folders above them are more than {@code most}.
+     */
+    static Optional<Totals> update(Connection connection, int space, List<Long> entries, int most)
+            throws SQLException {
+        List<Node> loaded = entries.isEmpty() ? List.of() : Sql.rows(connection, LOAD, Totals::node, space,
+                connection.createArrayOf("bigint", entries.toArray()), most + 1L);
+        if (loaded.size() > most) {
+            return Optional.empty();
+        }
+        Totals totals = new Totals(loaded);
         totals.save(connection, space);
-        return totals;
+        return Optional.of(totals);
     }
 
     /** Returns the files of a folder before or after the update, whichever are more: it may have been deleted. */

@@ -129,6 +129,25 @@ class FoldTest {
                 .containsExactly("write1", "trash6001");
     }
 
+    @Test
+    void a_batch_is_small_if_its_entries_have_many_folders_above_them() {
+        put("file", 1);
+        database.execute("""
+                WITH top AS (SELECT space, parent FROM directory.entry WHERE key = 'file')
+                INSERT INTO directory.entry (space, entry, parent, key, stored_at)
+                SELECT space, 1000 * chain + depth, CASE depth WHEN 1 THEN parent ELSE 1000 * chain + depth - 1 END,
+                       chain || '/', now()
+                  FROM top, generate_series(1, 220) AS chain, generate_series(1, 99) AS depth;
+                DELETE FROM directory.changed_entry WHERE entry > 1000 AND entry % 1000 < 99""");
+
+        fold();
+        assertThat(database.number("SELECT count(*) FROM directory.total")).isBetween(1L, 10_000L);
+
+        IntStream.range(0, 4).forEach(step -> fold());
+        assertThat(database.texts("SELECT entries FROM directory.total WHERE parent IS NULL AND files = 1"))
+                .containsExactly("21781");
+    }
+
     private void changeAtRandom() {
         FilePath from = randomPath(random.nextBoolean());
         FilePath to = randomPath(from.isFolder());
