@@ -142,6 +142,9 @@ class RightsTableTest {
                     sign-in | PROPPATCH ~, LOCK ~, UNLOCK ~""".replace("~", "/dav/public/{id}")),
             ProtocolName.SYNC, rows("""
                     nothing | GET /status.php, GET /index.php/204, GET /ocs/v1.php/cloud/capabilities
+                    account | SEARCH /remote.php/dav, REPORT /remote.php/webdav/, GET /ocs/v2.php/search/providers
+                    account | GET /index.php/core/preview, GET /index.php/apps/files_trashbin/preview
+                    account | PROPFIND /remote.php/dav/trashbin/guest/trash
                     account | GET /ocs/v2.php/apps/files_sharing/api/v1/sharees
                     account | GET ~, POST ~, GET ~/1, PUT ~/1, DELETE ~/1
                     account | GET /ocs/v2.php/cloud/user, HEAD /remote.php/dav, GET /remote.php/webdav/"""
@@ -289,7 +292,7 @@ class RightsTableTest {
     @Test
     void only_the_routes_for_files_admit_a_limited_credential() {
         Pattern forFiles = Pattern.compile("/api/drive/(files/|search|upload|slots|load|network|servers|encryption$)"
-                + "|/api/drive/changes/|/ocs/v2.php/cloud/user|/remote.php/"
+                + "|/api/drive/changes/|/ocs/v2.php/(cloud/user|search/)|/remote.php/|/index.php/core/preview"
                 + "|/dav/|/api/(chunk|filesystem)/|/api/v1/me/(dirs|files|tags|trash)/(?!.*/share/)");
         try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none",
                 "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {

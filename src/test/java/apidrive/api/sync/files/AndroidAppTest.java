@@ -59,7 +59,7 @@ class AndroidAppTest {
         Reply capabilities = app.get("/ocs/v2.php/cloud/capabilities?format=json");
         Stream.of("meta.status", "meta.message", "data.version.major", "data.version.minor", "data.version.micro",
                 "data.version.string", "data.version.edition", "data.capabilities.core.pollinterval",
-                "data.capabilities.files.bigfilechunking")
+                "data.capabilities.files.bigfilechunking", "data.capabilities.files_sharing.resharing")
                 .forEach(required -> capabilities.one("ocs." + required));
         assertThat(capabilities.one("ocs.data.capabilities.files.undelete")).isEqualTo("true");
         app.get("/index.php/204").is(204);

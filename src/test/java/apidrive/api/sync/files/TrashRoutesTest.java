@@ -54,8 +54,8 @@ class TrashRoutesTest extends TwoPeople {
 
     @Test
     void shares_former_members_and_limited_passwords_get_nothing() {
-        Stream.of("shared/file", teamFolder + "common").peek(path -> write(ada, path)).forEach(this::delete);
         TestFiles.share(ada.browser(), ada.name() + "/", "With", bob.name(), "Rights", List.of("read", "delete"));
+        Stream.of("shared/file", teamFolder + "common").peek(path -> write(ada, path)).forEach(this::delete);
         removeBobFromGroup();
 
         assertThat(urls(bob)).isEmpty();
