@@ -28,7 +28,6 @@ import apidrive.directory.Trash;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.share.ShareUpdates;
-import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
 import apidrive.directory.sync.Profiles;
@@ -51,7 +50,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new FavouriteProperty(favourites),
                 previews,
                 new ShareProperties(database, url),
-                new FileProperties(new DataFingerprint(database))));
+                new FileProperties()));
         return new SyncProtocol(List.of(
                 new ServerRoutes(),
                 new LoginRoutes(access.devices(database), new Credentials(database)),

@@ -1,7 +1,10 @@
 package apidrive.api.sync;
 
+import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Objects;
 
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.sync.ocs.Ocs;
@@ -14,6 +17,8 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Writes errors in the forms whose message the apps show to the user. */
 final class Failures {
+    private static final int FIRST_SERVER_ERROR = 500;
+
     private Failures() {
     }
 
@@ -22,6 +27,9 @@ final class Failures {
         Answer answer = ProblemAnswers.of(cause, http);
         if (answer.status() == UNAUTHENTICATED.status()) {
             answer.with("WWW-Authenticate", AuthHeaders.BASIC_CHALLENGE);
+        }
+        if (answer.status() >= FIRST_SERVER_ERROR && isListingForDesktop(http)) {
+            answer.status(MALFORMED.status());
         }
         Document problem = Format.ofMediaType(answer.header("Content-Type").orElseThrow().split(";")[0])
                 .orElse(Format.JSON).readDocument(answer.body());
@@ -34,5 +42,15 @@ final class Failures {
                 .add("s:exception", problem.text("title")).add("s:message", message);
         return answer.body(XmlElement.MEDIA_TYPE + Answer.CHARSET,
                 (XmlElement.DECLARATION + error.toXml()).getBytes(UTF_8));
+    }
+
+    /**
+     * The desktop app skips a folder whose listing fails with a status from 403 on, and still saves the data
+     * fingerprint. After a restore, its next sync would then delete the newer files in that folder. At 400 it stops,
+     * and tries again later.
+     */
+    private static boolean isListingForDesktop(HttpServletRequest http) {
+        return http.getMethod().equals("PROPFIND") && "1".equals(http.getHeader("Depth"))
+                && Objects.requireNonNullElse(http.getHeader("User-Agent"), "").contains("mirall/");
     }
 }

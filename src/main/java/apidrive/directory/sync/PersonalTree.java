@@ -1,5 +1,6 @@
 package apidrive.directory.sync;
 
+import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class PersonalTree {
     private final FilePath top;
     private final boolean hasMounts;
     private Mounts mounts;  // null until it is needed
+    private String fingerprint;  // null until it is needed
 
     /** {@code caller} has an account. An administrator gets only the rights of a person. */
     public PersonalTree(Database database, Caller caller) {
@@ -130,7 +132,21 @@ public final class PersonalTree {
         return hasMounts ? mounts().byName() : Map.of();
     }
 
-    /** Visits all that a folder from {@link #get} contains, or throws. No transaction is open while it visits. */
+    /**
+     * Returns the {@link DataFingerprint} of this tree. A new account with the name of a deleted one lacks its files
+     * too, so it gets another value.
+     */
+    public String dataFingerprint() {
+        if (fingerprint == null) {
+            fingerprint = new DataFingerprint(database).current();
+        }
+        return fingerprint + "-" + caller.account().orElseThrow();
+    }
+
+    /**
+     * Visits all that a folder from {@link #get} contains, or throws. No transaction is open while it visits. Throws
+     * DIRECTORY_UNAVAILABLE at the end if the directory was restored since the first call of {@link #dataFingerprint}.
+     */
     public void forEachChild(TreeEntry folder, Visitor visitor) throws IOException {
         boolean isWholeTree = folder.path().isEmpty() && hasMounts;
         if (!isWholeTree || !mounts().own().isEncrypted()) {
@@ -141,6 +157,9 @@ public final class PersonalTree {
             for (String name : mountsByName().keySet()) {
                 visitor.visit(get(name));
             }
+        }
+        if (fingerprint != null && !fingerprint.equals(new DataFingerprint(database).current())) {
+            throw DIRECTORY_UNAVAILABLE.because("the directory was restored during this listing; ask again");
         }
     }
 

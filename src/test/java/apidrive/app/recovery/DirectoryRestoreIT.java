@@ -59,7 +59,7 @@ class DirectoryRestoreIT {
     }
 
     @Test
-    void a_replaced_directory_is_refused_until_it_is_adopted() {
+    void a_replaced_directory_is_refused_until_it_is_adopted() throws Exception {
         Machine old = new Machine(folder, machines).start();
         Machine storage = old.joiner().withoutMasterKey().start();
         old.put("kept");
@@ -73,7 +73,7 @@ class DirectoryRestoreIT {
 
         assertThat(old.web().get(PUBLIC + "kept").status()).isEqualTo(503);
         assertThat(old.database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
-        assertThat(old.command(DirectoryTool::adopt)).contains("epoch 3");
+        assertThat(old.runWar(DocumentedCommands.blocks("restoring.md").get(3))).contains("epoch 3");
         old.awaitFile("kept");
     }
 

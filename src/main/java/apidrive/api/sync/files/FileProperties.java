@@ -1,13 +1,13 @@
 package apidrive.api.sync.files;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.EntityTags;
@@ -19,29 +19,25 @@ import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import apidrive.directory.sync.DataFingerprint;
 import apidrive.directory.sync.Mount;
+import apidrive.directory.sync.PersonalTree;
 import apidrive.directory.sync.TreeEntry;
 import apidrive.http.HttpDate;
-import com.google.common.base.Suppliers;
+import com.google.common.hash.Hashing;
 
 /** The properties that an app needs to keep a folder in sync. */
-public record FileProperties(DataFingerprint fingerprint) implements PropertySource {
+public final class FileProperties implements PropertySource {
     @Override
     public Map<String, Property> properties(TreeRequest request) {
         Map<String, Optional<Resources.Quota>> quotas = new HashMap<>();
         Function<TreeEntry, Optional<Resources.Quota>> quota =
                 entry -> quotas.computeIfAbsent(entry.resource().path().space(), request.tree()::quota);
-        // Read after the first entry, so restored files never come with the value from before the restore. A new
-        // account with the name of a deleted one lacks its files too.
-        Supplier<String> history =
-                Suppliers.memoize(() -> fingerprint.current() + "-" + request.tree().caller().account().orElseThrow());
         return Map.ofEntries(
                 always("d:resourcetype", entry -> entry.isFolder() ? XmlElement.of("d:collection") : ""),
                 always("d:displayname", TreeEntry::name),
                 always("d:getlastmodified", entry -> HttpDate.of(entry.modifiedAt())),
                 always("d:creationdate", entry -> entry.resource().createdAt().truncatedTo(ChronoUnit.SECONDS)),
-                always("d:getetag", FileProperties::entityTag),
+                always("d:getetag", entry -> entityTag(entry, request.tree())),
                 ofFile("d:getcontentlength", version -> version.object().size()),
                 ofFile("d:getcontenttype", version -> version.object().label().mediaType()),
                 ofFolder("d:quota-used-bytes",
@@ -52,7 +48,7 @@ public record FileProperties(DataFingerprint fingerprint) implements PropertySou
                 always("oc:fileid", entry -> entry.resource().id()),
                 always("oc:size", FileProperties::size),
                 always("oc:permissions", entry -> permissions(entry, request.tree().caller())),
-                ofFolder("oc:data-fingerprint", entry -> history.get()),
+                ofFolder("oc:data-fingerprint", entry -> request.tree().dataFingerprint()),
                 always("oc:owner-id", entry -> entry.resource().path().space()),
                 always("oc:owner-display-name", entry -> entry.resource().path().space()),
                 ofFile("oc:checksums", version -> XmlElement.of("oc:checksum").withText(Checksums.known(version))),
@@ -60,10 +56,17 @@ public record FileProperties(DataFingerprint fingerprint) implements PropertySou
                 always("nc:mount-type", FileProperties::mountType));
     }
 
-    /** A folder has no total only if the person cannot list it. An app would take it for empty, so this throws. */
-    static String entityTag(TreeEntry entry) {
-        return EntityTags.find(entry.resource())
+    /**
+     * A folder has no total only if the person cannot list it. An app would take it for empty, so this throws.
+     *
+     * <p>The tag of a folder changes with the data fingerprint. After an upload, an app still has the folder's earlier
+     * tag. If a restore brought that tag back, the app would find the loss only later, and take it for a deletion.
+     */
+    static String entityTag(TreeEntry entry, PersonalTree tree) {
+        String tag = EntityTags.find(entry.resource())
                 .orElseThrow(() -> FORBIDDEN.because("you may not list '" + entry.path() + "'"));
+        return !entry.isFolder() ? tag
+                : "\"" + Hashing.farmHashFingerprint64().hashString(tag + tree.dataFingerprint(), UTF_8) + "\"";
     }
 
     /**

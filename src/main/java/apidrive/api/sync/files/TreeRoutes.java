@@ -86,7 +86,7 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
 
     /** Sends the stored bytes. With a Content-Encoding from S3, an app would decode them, and so keep another file. */
     private Answer download(TreeRequest request, TreeEntry entry) {
-        String tag = FileProperties.entityTag(entry);
+        String tag = FileProperties.entityTag(entry, request.tree());
         if (entry.isFolder()) {
             return Answer.of(200).with("ETag", tag);
         }
