@@ -18,6 +18,7 @@
       <item name="Web page" href="web-page.html"/>
       <item name="Command line" href="command-line.html"/>
       <item name="Sync apps" href="sync-apps.html"/>
+      <item name="Moving in" href="moving-in.html"/>
       <item name="WebDAV" href="webdav.html"/>
       <item name="S3" href="s3.html"/>
       <item name="Public buckets" href="s3-access.html"/>
