@@ -82,12 +82,6 @@ public record Bucket(int space, long entry, Versioning versioning, boolean hasLi
                 folder).orElse(new Bucket(space, folder, Versioning.NEVER, false));
     }
 
-    /** Whether a version that is replaced at this path becomes history, and so leaves the quota. */
-    static boolean makesHistory(Connection connection, Found found) throws SQLException {
-        return !found.path().isPublic()
-                && (found.entries().size() < 2 || of(connection, found).versioning() == Versioning.NEVER);
-    }
-
     public static FilePath path(String space, String name) {
         if (name.contains("/")) {
             throw MALFORMED.because("the name of a bucket contains no slash");

@@ -113,9 +113,10 @@ public final class Directory {
         requireFile(path);
         return database.inSnapshot(connection -> {
             EncryptionRule.check(connection, path, caller);
-            Found found = PathLookup.find(connection, path, caller);
+            PathState file = PathState.find(connection, path, caller);
+            Found found = file.found();
             if (found.isVisible() || found.exists() && found.mayPut()) {
-                condition.require(Optional.of(FileLookup.current(connection, found)));
+                condition.require(file.version());
                 found.require(found.rightToWrite());
             } else {
                 found.require(Right.ADD);
@@ -123,7 +124,7 @@ public final class Directory {
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
             rowLimit.requireRoom(connection, path.space(), caller);
-            return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, found)
+            return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, file)
                     : Spaces.quotaBound(connection, path.space());
         });
     }

@@ -62,9 +62,6 @@ public final class Spaces {
             SELECT quota IS NULL, quota - used - directory.used_outside(account), %s
               FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(RowUsage.COLUMNS);
-    private static final String CURRENT_SIZE = """
-            SELECT (SELECT size FROM directory.content WHERE content = version.content LIMIT 1)
-              FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1""";
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     /**
@@ -257,14 +254,10 @@ public final class Spaces {
     }
 
     /** Returns how many bytes a new version of this file, which need not exist, may have. */
-    public static long roomFor(Connection connection, PathLookup.Found file) throws SQLException {
-        return remainingQuota(connection, file.path().space(), freedByReplacing(connection, file));
-    }
-
-    /** Returns the bytes that leave the quota when this file, which need not exist, gets a new version. */
-    private static long freedByReplacing(Connection connection, PathLookup.Found file) throws SQLException {
-        return file.isVisible() && Bucket.makesHistory(connection, file)
-                ? Sql.first(connection, CURRENT_SIZE, row -> row.getLong(1), file.space(), file.last()).orElse(0L) : 0;
+    public static long roomFor(Connection connection, PathState file) throws SQLException {
+        long freed = file.version().filter(any -> file.found().isVisible() && file.makesHistory())
+                .map(version -> version.object().size()).orElse(0L);
+        return remainingQuota(connection, file.found().path().space(), freed);
     }
 
     /**

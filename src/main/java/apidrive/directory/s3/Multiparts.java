@@ -18,6 +18,7 @@ import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
+import apidrive.directory.PathState;
 import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
@@ -105,7 +106,7 @@ public final class Multiparts {
     public long room(Multipart upload, Caller caller, int number) {
         return database.inSnapshot(connection -> {
             long room = caller.isGuest() ? Spaces.quotaBound(connection, upload.key().space())
-                    : Spaces.roomFor(connection, PathLookup.find(connection, upload.key().path(), caller));
+                    : Spaces.roomFor(connection, PathState.find(connection, upload.key().path(), caller));
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
         });
     }

@@ -32,6 +32,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathState;
 import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
@@ -94,7 +95,7 @@ public record SyncUploads(Directory directory, Database database) {
             return false;
         }
         directory.run(Action.UPLOAD, top(file.space()), caller, change ->
-                insert(change, id, file, requireWritable(change.connection(), file, caller).space()));
+                insert(change, id, file, requireWritable(change.connection(), file, caller).found().space()));
         return true;
     }
 
@@ -161,7 +162,7 @@ public record SyncUploads(Directory directory, Database database) {
         }
         directory.transfer(top(upload.key().space()), file, caller, (source, target) -> {
             Connection connection = target.connection();
-            int space = requireWritable(connection, file, caller).space();
+            int space = requireWritable(connection, file, caller).found().space();
             MultipartRows.lock(source, upload.space(), upload.id());
             insert(target, upload.id(), file, space);
             Sql.each(connection, MOVE_PARTS, row -> {
@@ -233,13 +234,13 @@ public record SyncUploads(Directory directory, Database database) {
         throw Quota.exceeded();
     }
 
-    private static Found requireWritable(Connection connection, FilePath file, Caller caller) throws SQLException {
+    private static PathState requireWritable(Connection connection, FilePath file, Caller caller) throws SQLException {
         if (file.isPublic()) {
             throw FORBIDDEN.because("a public file cannot be uploaded in parts");
         }
-        Found found = PathLookup.find(connection, file, caller);
-        found.require(found.rightToWrite());
-        return found;
+        PathState state = PathState.find(connection, file, caller);
+        state.found().require(state.found().rightToWrite());
+        return state;
     }
 
     private static int number(Connection connection, Multipart upload, String name) throws SQLException {
