@@ -2,7 +2,6 @@ package apidrive.directory.account;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -24,7 +23,6 @@ public final class AccessKeys {
             AND encrypted_secret IS NOT NULL AND (folder_space IS NULL OR folder_space = account.name OR EXISTS (
                 SELECT FROM directory.membership JOIN directory.account AS team ON team.account = group_id
                  WHERE member = credential.account AND team.name = folder_space))""";
-    private static final Duration USE_PRECISION = Duration.ofMinutes(1);
 
     /** An access key, and the client that a signature with it authenticates. */
     public record Key(Identity identity, String secret) {
@@ -39,7 +37,7 @@ public final class AccessKeys {
     private final MasterKey masterKey;
     /** The keys whose use was recorded within the last minute. */
     private final Cache<UUID, Integer> used =
-            Caffeine.newBuilder().expireAfterWrite(USE_PRECISION).executor(Runnable::run).build();
+            Caffeine.newBuilder().expireAfterWrite(LastUse.PRECISION).executor(Runnable::run).build();
 
     public AccessKeys(Database database, MasterKey masterKey) {
         this.database = database;

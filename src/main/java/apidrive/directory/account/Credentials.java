@@ -37,17 +37,15 @@ public final class Credentials {
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
-                   is_device, used_at > now() - interval '1 minute' AS was_just_used
+                   is_device, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND NOT is_suspended
                AND (ends_at IS NULL OR ends_at > now())
-            """;
+            """.formatted(LastUse.COLUMN);
     static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
-    static final String USE = """
-            UPDATE directory.credential SET used_at = now()
-             WHERE id = ? AND (used_at IS NULL OR used_at < now() - interval '1 minute')""";
+    static final String USE = LastUse.update("credential");
     private static final String REVOCABLE = """
             FROM directory.credential WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
             """;
@@ -78,9 +76,6 @@ public final class Credentials {
 
     /** A credential that has expired or was revoked, but not {@linkplain #remove removed} by its owner. */
     public record Ended(UUID id, String kind, String name) {
-    }
-
-    private record Use(Credential credential, boolean isRecorded) {
     }
 
     private record Deleted(String name, boolean mayAdminister) {
@@ -146,10 +141,8 @@ public final class Credentials {
 
     /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
     public Optional<Identity> authenticate(String text) {
-        Optional<Use> use = find(text, row -> new Use(credential(row), row.getBoolean("was_just_used")))
-                .filter(found -> found.credential().kind().isToken());
-        use.filter(found -> !found.isRecorded()).ifPresent(found -> database.update(USE, found.credential().id()));
-        return use.map(found -> found.credential().identity());
+        return find(text, row -> LastUse.of(credential(row), row)).filter(use -> use.found().kind().isToken())
+                .map(use -> use.record(database, USE, use.found().id()).identity());
     }
 
     private <T> Optional<T> find(String text, Sql.Reader<T> reader) {

@@ -40,10 +40,10 @@ public final class Sessions {
     private static final String SELECT = """
             SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
                    host(client) AS address, user_agent, session.created_at, used_at,
-                   used_at > now() - interval '1 minute' AS was_just_used
+                   %s
               FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
-            """;
+            """.formatted(LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
     /** A script that signs in for each request pushes out its own sessions first: it never uses one again. */
@@ -51,8 +51,7 @@ public final class Sessions {
             DELETE FROM directory.session WHERE id IN (
                 SELECT id FROM directory.session WHERE account = ?::uuid
                  ORDER BY used_at > created_at DESC, used_at DESC OFFSET ?)""";
-    private static final String USE = """
-            UPDATE directory.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
+    private static final String USE = LastUse.update("session");
     private static final String ROTATE = """
             UPDATE directory.session SET old_hash = hash, hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
     private static final String DELETE_REPLAYED = "DELETE FROM directory.session WHERE id = ? AND old_hash = ?";
@@ -87,9 +86,6 @@ public final class Sessions {
 
     /** A session with its new secret: the cookie or the refresh token. */
     public record Opened(Identity identity, TokenText secret) {
-    }
-
-    private record Use(Session session, boolean isRecorded) {
     }
 
     private final Database database;
@@ -154,11 +150,10 @@ public final class Sessions {
     }
 
     private Optional<Identity> authenticate(String text, Set<Kind> kinds) {
-        Optional<Use> use = TokenText.parse(text).flatMap(secret -> database.first(BY_ID,
-                row -> new Use(session(row), row.getBoolean("was_just_used")), secret.id()).filter(found ->
-                kinds.contains(found.session().device().kind()) && secret.matches(found.session().hash())));
-        use.filter(found -> !found.isRecorded()).ifPresent(found -> database.update(USE, found.session().id()));
-        return use.map(found -> found.session().identity());
+        return TokenText.parse(text).flatMap(secret -> database.first(BY_ID, row -> LastUse.of(session(row), row),
+                        secret.id()).filter(use -> secret.matches(use.found().hash())))
+                .filter(use -> kinds.contains(use.found().device().kind()))
+                .map(use -> use.record(database, USE, use.found().id()).identity());
     }
 
     /** Returns a session; empty if it has ended, or its account is disabled. */
