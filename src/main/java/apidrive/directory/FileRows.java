@@ -50,6 +50,11 @@ public final class FileRows {
             .replace("inline", "NULL::bytea AS inline").replace("headers::text", """
                     jsonb_strip_nulls(jsonb_build_object('Content-Encoding', headers -> 'Content-Encoding'))::text
                         AS headers""");
+    private static final String JOIN_CURRENT = """
+            LEFT JOIN LATERAL (
+                SELECT %s FROM directory.version JOIN directory.content USING (space, content)
+                 WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
+                 LIMIT 1) AS current ON true""";
     private static final String VERSION = """
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
@@ -101,6 +106,15 @@ public final class FileRows {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private FileRows() {
+    }
+
+    /**
+     * Returns the join that adds {@code current}, with these columns of the current version, to the rows of
+     * {@code entry} that are named {@code page}. LATERAL with its own LIMIT makes PostgreSQL look up each version by
+     * index, even with stale statistics.
+     */
+    public static String joinCurrent(String columns) {
+        return JOIN_CURRENT.formatted(columns);
     }
 
     /** Reads {@link #COLUMNS}. {@code name} is the name of the file. */

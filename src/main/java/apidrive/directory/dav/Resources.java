@@ -33,7 +33,6 @@ import com.google.common.collect.Lists;
 
 /** Reads files and folders together with their WebDAV properties and locks. Thread-safe. */
 public final class Resources {
-    /** LATERAL with LIMIT is explained in {@link apidrive.directory.listing.FolderWalk}. */
     private static final String CHILDREN = """
             SELECT page.key, page.created_at,
                    COALESCE((SELECT properties::text FROM directory.dead_properties
@@ -44,10 +43,7 @@ public final class Resources {
                    current.*, total.*, granted.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?) AS page
-              LEFT JOIN LATERAL (
-                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
-                    WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
-                    LIMIT 1) AS current ON true
+              %s
               %s
              CROSS JOIN LATERAL (
                    SELECT bool_or(may_see) AS may_see, bool_or(may_read) AS may_read, bool_or(may_add) AS may_add,
@@ -56,7 +52,7 @@ public final class Resources {
                           SELECT * FROM directory.right
                            WHERE space = page.space AND entry = page.entry AND subject = own.subject
                              AND (ends_at IS NULL OR ends_at > now()) OFFSET 0) AS given) AS granted
-             ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS, FolderTotal.JOIN);
+             ORDER BY page.key""".formatted(FileRows.joinCurrent(FileRows.LISTED_COLUMNS), FolderTotal.JOIN);
     /** Hashes of the keys in a folder that have locks. The locks themselves can have megabytes. */
     private static final String LOCKED = """
             SELECT DISTINCT sha256(convert_to(key, 'UTF8')) FROM directory.lock, substr(path, length(?) + 1) AS key

@@ -20,17 +20,13 @@ import apidrive.directory.log.FolderTotal;
 
 /** Reads one page of a listing, descending into subfolders if the listing is recursive. For one call. */
 public final class FolderWalk {
-    /** LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even with stale statistics. */
     private static final String CHILDREN = """
             SELECT page.entry, page.key, page.stored_at, current.*, total.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key >= ? AND key < ? ORDER BY key LIMIT ?) AS page
-              LEFT JOIN LATERAL (
-                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
-                    WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
-                    LIMIT 1) AS current ON true
               %s
-             ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS, FolderTotal.JOIN);
+              %s
+             ORDER BY page.key""".formatted(FileRows.joinCurrent(FileRows.LISTED_COLUMNS), FolderTotal.JOIN);
     /** Leaves out the files whose version of that moment has been removed since. */
     private static final String EARLIER_CHILDREN = """
             SELECT page.entry, page.key, page.since, current.*

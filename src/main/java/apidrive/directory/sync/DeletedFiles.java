@@ -33,10 +33,7 @@ public final class DeletedFiles {
              CROSS JOIN LATERAL (SELECT space, entry, version FROM directory.entry
                                   WHERE entry = id AND space = (SELECT space FROM directory.space WHERE name = ?)
                                   LIMIT 1) AS page
-              LEFT JOIN LATERAL (
-                   SELECT %%s FROM directory.version JOIN directory.content USING (space, content)
-                    WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
-                    LIMIT 1) AS current ON true
+              %%s
               %s""".formatted(FolderTotal.JOIN);
 
     /**
@@ -80,7 +77,7 @@ public final class DeletedFiles {
             }
             Map<Long, Deleted> items = new LinkedHashMap<>();
             page.items().forEach(item -> items.put(item.number(), new Deleted(item, Optional.empty(), 0)));
-            Sql.each(connection, CONTENTS.formatted(columns),
+            Sql.each(connection, CONTENTS.formatted(FileRows.joinCurrent(columns)),
                     row -> items.put(row.getLong(1), read(row, items.get(row.getLong(1)).item())),
                     connection.createArrayOf("bigint", items.keySet().toArray()), space);
             return new Page<>(List.copyOf(items.values()), page.hasMore());
