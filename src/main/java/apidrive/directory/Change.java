@@ -45,45 +45,8 @@ public final class Change {
         }
     }
 
-    /** A file or folder that the caller may see, and that is about to be moved or deleted. */
-    public record Target(LockedPath locked) {
-        public int space() {
-            return locked.found().space();
-        }
-
-        public FilePath path() {
-            return locked.path();
-        }
-
-        public long entry() {
-            return locked.found().last();
-        }
-
-        /** The number of the folder that contains it. */
-        public long folder() {
-            return entryPath().entries().get(path().keys().size() - 1);
-        }
-
-        /** The current version of a file; empty for a folder. */
-        public Optional<FileVersion> current() {
-            return locked.version();
-        }
-
-        public Rights rights() {
-            return locked.found().rights();
-        }
-
-        public EntryPath entryPath() {
-            return EntryPath.of(locked.found());
-        }
-
-        /** Throws FORBIDDEN unless the caller has these rights. */
-        void require(Right... needed) {
-            rights().require(path(), needed);
-        }
-    }
-
     private final Optional<Connection> own;
+    private final boolean isExclusive;
     private final Caller caller;
     private final ChangeTime time;
     private final EncryptionRule encryption;
@@ -92,15 +55,15 @@ public final class Change {
     private final AddedRows rows = new AddedRows();
     private final List<Owner> ownersOfMoved = new ArrayList<>();
     private Quota.Growth growth = Quota.Growth.NONE;
-    private boolean isExclusive;
 
     /**
      * @param own    the connection; empty in a shared transaction
      * @param locked the paths that the transaction has locked for this change
      */
-    Change(Optional<Connection> own, Caller caller, ChangeTime time, EncryptionRule encryption,
+    Change(Optional<Connection> own, boolean isExclusive, Caller caller, ChangeTime time, EncryptionRule encryption,
             List<LockedPath> locked) {
         this.own = own;
+        this.isExclusive = isExclusive;
         this.caller = caller;
         this.time = time;
         this.encryption = encryption;
@@ -122,10 +85,6 @@ public final class Change {
     /** If true, the transaction has the exclusive lock of the space, and needs no other lock against changes. */
     public boolean isExclusive() {
         return isExclusive;
-    }
-
-    void setExclusive(boolean hasExclusiveLock) {
-        isExclusive = hasExclusiveLock;
     }
 
     /** What the change has stored and freed. */
@@ -227,7 +186,7 @@ public final class Change {
     }
 
     /** Deletes a folder that is {@linkplain EntryRows#isEmpty empty}. */
-    void deleteEmptyFolder(Target folder) throws SQLException {
+    void deleteEmptyFolder(ChangeTarget folder) throws SQLException {
         LockedPath nameless = lock(folder.path().asFile());
         if (nameless.found().exists()) {
             delete(nameless);
@@ -244,16 +203,16 @@ public final class Change {
     }
 
     /** Moves a locked entry to the trash, for as long as its space keeps history. */
-    public void moveToTrash(Target target) throws SQLException {
+    public void moveToTrash(ChangeTarget target) throws SQLException {
         moveToTrash(target, null);
     }
 
     /** Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes all of it. */
-    public void moveToTrash(Target target, Instant endsAt) throws SQLException {
+    public void moveToTrash(ChangeTarget target, Instant endsAt) throws SQLException {
         moveToTrash(target, endsAt, false);
     }
 
-    private void moveToTrash(Target target, Instant endsAt, boolean isMoved) throws SQLException {
+    private void moveToTrash(ChangeTarget target, Instant endsAt, boolean isMoved) throws SQLException {
         if (!History.NO_END.equals(endsAt)) {
             addUsed(-usedBy(target.locked()));
         }
@@ -267,7 +226,7 @@ public final class Change {
      * Leaves a locked entry in the trash after its bytes have moved onto another file or to another space. Its shares
      * end.
      */
-    public void leaveInTrash(Target source) throws SQLException {
+    public void leaveInTrash(ChangeTarget source) throws SQLException {
         moveToTrash(source, null, true);
         Renames.endShares(connection(), source.space(), source.entry());
     }
@@ -386,7 +345,7 @@ public final class Change {
      * Finds and locks a file or folder that the caller may see and is about to move or delete, and ends its WebDAV
      * locks. Throws FILE_NOT_FOUND, FILE_LOCKED, and MALFORMED for a top folder.
      */
-    public Target target(FilePath path) throws SQLException {
+    public ChangeTarget target(FilePath path) throws SQLException {
         if (path.isTop()) {
             throw MALFORMED.because("the top folder of a space cannot be moved or deleted");
         }
@@ -394,7 +353,7 @@ public final class Change {
     }
 
     /** Like {@link #target(FilePath)}, for a path that has just been locked. */
-    public Target target(LockedPath locked) throws SQLException {
+    public ChangeTarget target(LockedPath locked) throws SQLException {
         if (!locked.found().isVisible()) {
             throw PathLookup.notFound(locked.path());
         }
@@ -403,7 +362,7 @@ public final class Change {
             LockRows.delete(connection(), locked.found().space(), ended);
         }
         rows.addDeletion(locked.path());
-        return new Target(locked);
+        return new ChangeTarget(locked);
     }
 
     /**

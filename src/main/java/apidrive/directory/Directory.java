@@ -3,7 +3,6 @@ package apidrive.directory;
 import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,20 +10,15 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.PathLookup.Request;
 import apidrive.directory.history.History;
-import apidrive.directory.history.Quota;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -38,37 +32,16 @@ import apidrive.directory.right.Right;
  * and any error from the precondition.
  */
 public final class Directory {
-    /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
-    private static final Duration TRANSFER_STATEMENT = Duration.ofMinutes(10);
-    /** Applies default retention now: for a large folder, it would take longer than a commit may. */
-    private static final String RUN_DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE";
-
     private final Database database;
     private final Supplier<NodeId> id;
     private final InstantSource clock;
-    private final Duration restoreWindow;
-    private final Runnable beforeChange;
-    private final OwnerCheck ownerCheck;
     private final RowLimit rowLimit = new RowLimit();
-    private final WriteBudget writeBudget = new WriteBudget();
-    private final SharedTransactions shared;
+    private final Transactions transactions;
 
     /** What a transaction without a result does. */
     @FunctionalInterface
     public interface Step {
         void on(Change change) throws SQLException;
-    }
-
-    /** What a transaction does that changes two spaces. */
-    @FunctionalInterface
-    public interface Transfer {
-        void on(Change source, Change target) throws SQLException;
-    }
-
-    /** Runs last in each change of a public space, and throws QUOTA_EXCEEDED if its caller has stored too much. */
-    @FunctionalInterface
-    public interface OwnerCheck {
-        void on(Change change, Action action) throws SQLException;
     }
 
     /** A directory that does not limit what owners store in public spaces. */
@@ -83,14 +56,11 @@ public final class Directory {
      * @param beforeChange  throws if this node may not change files
      */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
-            Runnable beforeChange, OwnerCheck ownerCheck) {
+            Runnable beforeChange, Transactions.OwnerCheck ownerCheck) {
         this.id = id;
-        this.ownerCheck = ownerCheck;
-        this.beforeChange = beforeChange;
         this.database = database;
         this.clock = clock;
-        this.restoreWindow = restoreWindow;
-        this.shared = new SharedTransactions(database, clock, restoreWindow, rowLimit);
+        this.transactions = new Transactions(database, clock, restoreWindow, rowLimit, beforeChange, ownerCheck);
     }
 
     /** Returns a pin for the chunks of a new file. */
@@ -221,7 +191,7 @@ public final class Directory {
      */
     public boolean delete(FilePath path, Caller caller, Precondition condition, boolean isRecursive) {
         return changeFiles(Action.DELETE, List.of(path), caller, change -> {
-            Change.Target target = change.target(path);
+            ChangeTarget target = change.target(path);
             condition.require(target.current());
             target.require(Right.DELETE);
             boolean isEmpty =
@@ -308,8 +278,7 @@ public final class Directory {
      * necessary rights learns that the space is encrypted. Fails if the work exceeds {@link TimeLimit#OF_REQUEST}.
      */
     public <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
-        admit(caller);
-        return changeAlone(action, path, caller, List.of(), work);
+        return transactions.change(action, path, caller, work);
     }
 
     /**
@@ -318,113 +287,15 @@ public final class Directory {
      * Changes of public spaces never do: strangers there could delay each other.
      */
     public <T> T changeFiles(Action action, List<FilePath> paths, Caller caller, Change.Work<T> work) {
-        admit(caller);
-        FilePath first = paths.get(0);
-        List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
-        if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
-            SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
-            shared.run(first.space(), queued);
-            if (queued.outcome().isPresent()) {
-                writeBudget.add(caller.owner().id(), queued.writtenBytes());
-                return queued.outcome().get().get();
-            }
-        }
-        return changeAlone(action, first, caller, requests, work);
-    }
-
-    private void admit(Caller caller) {
-        beforeChange.run();
-        writeBudget.await(caller.owner().id());
-    }
-
-    /** A change that loses the race for a name again and again makes its last attempt with the exclusive lock. */
-    private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
-        String owner = caller.owner().id();
-        AtomicInteger attempts = new AtomicInteger();
-        return inTransaction(connection -> {
-            writeBudget.requireShortWait(owner);
-            boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
-            SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
-            ChangeTime time = ChangeTime.start(clock, restoreWindow);
-            Change change = early.isEmpty() ? begin(connection, path, caller, time) : begin(connection, early, time);
-            change.setExclusive(isExclusive);
-            T result;
-            try {
-                result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
-            } finally {
-                writeBudget.add(owner, change.rows().writtenBytes());
-                if (path.isPublic() && isExclusive && !caller.isAdministrator()) {
-                    writeBudget.addLockTime(owner, Duration.between(time.now(), clock.instant()));
-                }
-            }
-            change.require(action);
-            if (path.isPublic()) {
-                ownerCheck.on(change, action);
-            }
-            charge(change, path, action);
-            return result;
-        });
+        return transactions.changeFiles(action, paths, caller, work);
     }
 
     /**
      * Runs a {@link #change} of two private spaces, which it locks exclusively. The first one may only lose files. The
      * work may exceed the time limit of a request, because it writes rows for each file of a folder.
      */
-    public void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
-        admit(caller);
-        String owner = caller.owner().id();
-        inTransaction(connection -> {
-            writeBudget.requireShortWait(owner);
-            requireAccess(connection, from, to, caller);
-            SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
-            ChangeTime time = ChangeTime.start(clock, restoreWindow);
-            Change source = begin(connection, from, caller, time);
-            Change target = begin(connection, to, caller, time);
-            try {
-                TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
-                    work.on(source, target);
-                    return Sql.run(same, RUN_DEFERRED_TRIGGERS);
-                });
-            } finally {
-                writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
-            }
-            charge(target, to, Action.MOVE);
-            charge(source, from, Action.TRASH);
-            return null;
-        });
-    }
-
-    private <T> T inTransaction(Database.Work<T> work) {
-        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
-    }
-
-    /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */
-    private static void requireAccess(Connection connection, FilePath from, FilePath to, Caller caller)
-            throws SQLException {
-        PathLookup.require(connection, from, caller);
-        Found target = PathLookup.find(connection, to, caller);
-        if (!target.isVisible()) {
-            target.require(Right.ADD);
-        }
-    }
-
-    private Change begin(Connection connection, FilePath path, Caller caller, ChangeTime time) throws SQLException {
-        return new Change(Optional.of(connection), caller, time, EncryptionRule.check(connection, path, caller),
-                List.of());
-    }
-
-    private Change begin(Connection connection, List<Request> early, ChangeTime time) throws SQLException {
-        List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, time.now()).values());
-        return new Change(Optional.of(connection), early.get(0).caller(), time, locked.get(0).encryption(), locked);
-    }
-
-    private void charge(Change change, FilePath path, Action action) throws SQLException {
-        if (action == Action.REWIND) {
-            Quota.addUnchecked(change.connection(), path.space(), change.growth());
-        } else {
-            Quota.add(change.connection(), path.space(), change.growth());
-        }
-        rowLimit.charge(change.connection(), change, path.space(), action);
+    public void transfer(FilePath from, FilePath to, Caller caller, Transactions.Transfer work) {
+        transactions.transfer(from, to, caller, work);
     }
 
     /** Runs a {@link #change} that has no result. */

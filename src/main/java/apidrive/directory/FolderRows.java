@@ -105,7 +105,7 @@ public final class FolderRows {
     }
 
     /** Throws FORBIDDEN if the caller may not delete the folder and everything in it. */
-    public static void requireRights(Connection connection, Change.Target folder, Caller caller) throws SQLException {
+    public static void requireRights(Connection connection, ChangeTarget folder, Caller caller) throws SQLException {
         if (!folder.locked().found().inherited().has(Right.DELETE)
                 && queryLong(connection, NOT_OWNED, folder.space(), folder.entry(),
                 folder.space(), folder.space(), caller.withoutLimit().subjects(connection)) != 0) {

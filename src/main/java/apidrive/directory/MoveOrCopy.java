@@ -19,7 +19,7 @@ public final class MoveOrCopy {
     /** Moves a file or folder, and returns its new path. */
     public static FilePath move(Change change, FilePath from, FilePath newPath, Precondition condition,
             boolean isOverwrite) throws SQLException {
-        Change.Target source = change.target(from);
+        ChangeTarget source = change.target(from);
         Found folder = change.destinationFolder(newPath);
         condition.require(source.current());
         source.require(Right.CHANGE);
@@ -57,13 +57,13 @@ public final class MoveOrCopy {
     }
 
     /** Whether moving a file to the old name of a renamed one is a save. Renaming a file back is none. */
-    private static boolean canBecomeVersion(Change.Target source, Renames.Holder renamed) {
+    private static boolean canBecomeVersion(ChangeTarget source, Renames.Holder renamed) {
         return renamed.row().entry() != source.entry() && source.rights().has(Right.READ)
                 && source.rights().has(Right.DELETE);
     }
 
     /** Makes a file a new version of another. The source's past stays in the trash; a new public file has none. */
-    private static void moveOntoFile(Change change, Change.Target source, Found folder, String key,
+    private static void moveOntoFile(Change change, ChangeTarget source, Found folder, String key,
             Renames.Holder holder) throws SQLException {
         source.require(Right.READ, Right.DELETE);
         FileVersion moved = source.current().orElseThrow();

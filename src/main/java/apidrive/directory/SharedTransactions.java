@@ -163,7 +163,7 @@ final class SharedTransactions {
             queued.outcome = Optional.empty();
             List<LockedPath> own = queued.requests.stream().map(paths::get).toList();
             List<FilePath> claims = own.stream().map(LockedPath::claim).toList();
-            Change change = new Change(Optional.empty(), queued.requests.get(0).caller(), time,
+            Change change = new Change(Optional.empty(), false, queued.requests.get(0).caller(), time,
                     own.get(0).encryption(), own);
             if (claims.stream().noneMatch(claimed::contains) && queued.decide(change)) {
                 claimed.addAll(claims);

@@ -105,7 +105,7 @@ public final class Trash {
 
     /** Moves a file or folder to the trash as a part of a change. */
     public static void add(Change change, FilePath path, Precondition condition) throws SQLException {
-        Change.Target target = removable(change, path, condition);
+        ChangeTarget target = removable(change, path, condition);
         change.moveToTrash(target);
         change.log(Action.TRASH, target.entryPath());
     }
@@ -113,14 +113,14 @@ public final class Trash {
     /** Leaves a file or folder in the trash after its bytes were copied to another space. Throws like {@link #add}. */
     public void addMoved(FilePath path, Caller caller, Precondition condition) {
         directory.run(Action.TRASH, path, caller, change -> {
-            Change.Target target = removable(change, path, condition);
+            ChangeTarget target = removable(change, path, condition);
             change.leaveInTrash(target);
             change.log(Event.of(Action.TRASH, target.entryPath()).withDetail(Event.OTHER_SPACE));
         });
     }
 
-    private static Change.Target removable(Change change, FilePath path, Precondition condition) throws SQLException {
-        Change.Target target = change.target(path);
+    private static ChangeTarget removable(Change change, FilePath path, Precondition condition) throws SQLException {
+        ChangeTarget target = change.target(path);
         condition.require(target.current());
         target.require(Right.DELETE);
         if (path.isFolder()) {

@@ -277,7 +277,7 @@ class DirectoryTest {
         String fetched = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_all_tables WHERE relname = 'entry'";
 
         long rows = directory.change(Action.MOVE, file("a/"), CALLER, change -> {
-            Change.Target folder = change.target(file("a/"));
+            ChangeTarget folder = change.target(file("a/"));
             long before = Sql.first(change.connection(), fetched, row -> row.getLong(1)).orElseThrow();
             FolderRows.requirePathsFit(change.connection(), folder.space(), folder.entry(), folder.path(),
                     file("longer/"));
@@ -362,7 +362,7 @@ class DirectoryTest {
     }
 
     private static Change changeOn(Connection writer) {
-        return new Change(Optional.of(writer), CALLER, ChangeTime.start(() -> NOON, Duration.ZERO),
+        return new Change(Optional.of(writer), false, CALLER, ChangeTime.start(() -> NOON, Duration.ZERO),
                 EncryptionRule.of(null), List.of());
     }
 

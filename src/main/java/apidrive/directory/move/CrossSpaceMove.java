@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import apidrive.directory.Action;
 import apidrive.directory.Change;
+import apidrive.directory.ChangeTarget;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
@@ -45,7 +46,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
 
     /** Moves as a part of a {@linkplain Directory#transfer change of both spaces}. */
     public void run(Change source, Change target) throws SQLException {
-        Change.Target moved = source.target(from);
+        ChangeTarget moved = source.target(from);
         moved.rights().require(from, Right.READ, Right.CHANGE, Right.DELETE);
         condition.require(moved.current());
         if (from.isFolder()) {
@@ -61,7 +62,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         target.log(arrival.withDetail(Event.OTHER_SPACE));
     }
 
-    private Event add(Change target, Change.Target moved, Found folder) throws SQLException {
+    private Event add(Change target, ChangeTarget moved, Found folder) throws SQLException {
         Connection connection = target.connection();
         folder.require(Right.ADD);
         target.requireUnlocked(folder.space(), folder.path());
@@ -77,7 +78,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
     }
 
     /** The file in the target keeps its id and shares, as after a move within a space. */
-    private Event overwrite(Change target, Change.Target moved, Found folder) throws SQLException {
+    private Event overwrite(Change target, ChangeTarget moved, Found folder) throws SQLException {
         if (!isOverwrite || to.isFolder()) {
             throw Change.exists(to);
         }

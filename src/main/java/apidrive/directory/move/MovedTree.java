@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.Change;
+import apidrive.directory.ChangeTarget;
 import apidrive.directory.PathLookup.Found;
 
 /**
@@ -75,7 +76,7 @@ record MovedTree(Change target, int source, Found folder, long entry, boolean ha
      *
      * @param since the start of the {@linkplain apidrive.directory.VisibleHistory history} that the mover has of it
      */
-    static MovedTree list(Change target, Change.Target top, Instant since, Found folder, String key)
+    static MovedTree list(Change target, ChangeTarget top, Instant since, Found folder, String key)
             throws SQLException {
         return Sql.first(target.connection(), LIST,
                 row -> new MovedTree(target, top.space(), folder, row.getLong(1), row.getBoolean(2)), top.space(),

@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import apidrive.common.owner.Owner;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
-import apidrive.directory.Directory;
+import apidrive.directory.Transactions;
 import apidrive.object.owner.OwnerLimits;
 
 /** Applies the limits of owners to changes of public spaces. A final deletion is never refused. */
-public record PublicLimit(OwnerLimits limits) implements Directory.OwnerCheck {
+public record PublicLimit(OwnerLimits limits) implements Transactions.OwnerCheck {
     @Override
     public void on(Change change, Action action) throws SQLException {
         Owner owner = change.caller().owner();

@@ -8,6 +8,7 @@ import java.util.Set;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
+import apidrive.directory.ChangeTarget;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -47,7 +48,7 @@ record VersionRetirement(Change change, Bucket bucket, FilePath path, long file)
 
     /** Deletes the key of a file that is not in the trash. */
     static void deleteFile(Change change, LockedPath file) throws SQLException {
-        Change.Target target = change.target(file);
+        ChangeTarget target = change.target(file);
         if (!leavesNoHistory(change, file)) {
             change.moveToTrash(target);
         } else if (!file.hasOlderVersions()) {

@@ -1,0 +1,176 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import apidrive.common.batch.WriteBudget;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.PathLookup.Request;
+import apidrive.directory.history.Quota;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * Runs the transactions of the directory, with what each needs before and after its work: the lock of the space, the
+ * time limit, and the checks of quota, rows and write rate. Thread-safe.
+ */
+public final class Transactions {
+    /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
+    private static final Duration TRANSFER_STATEMENT = Duration.ofMinutes(10);
+    /** Applies default retention now: for a large folder, it would take longer than a commit may. */
+    private static final String RUN_DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE";
+
+    /** What a transaction does that changes two spaces. */
+    @FunctionalInterface
+    public interface Transfer {
+        void on(Change source, Change target) throws SQLException;
+    }
+
+    /** Runs last in each change of a public space, and throws QUOTA_EXCEEDED if its caller has stored too much. */
+    @FunctionalInterface
+    public interface OwnerCheck {
+        void on(Change change, Action action) throws SQLException;
+    }
+
+    private final Database database;
+    private final InstantSource clock;
+    private final Duration restoreWindow;
+    private final RowLimit rowLimit;
+    private final Runnable beforeChange;
+    private final OwnerCheck ownerCheck;
+    private final WriteBudget writeBudget = new WriteBudget();
+    private final SharedTransactions shared;
+
+    Transactions(Database database, InstantSource clock, Duration restoreWindow, RowLimit rowLimit,
+            Runnable beforeChange, OwnerCheck ownerCheck) {
+        this.database = database;
+        this.clock = clock;
+        this.restoreWindow = restoreWindow;
+        this.rowLimit = rowLimit;
+        this.beforeChange = beforeChange;
+        this.ownerCheck = ownerCheck;
+        this.shared = new SharedTransactions(database, clock, restoreWindow, rowLimit);
+    }
+
+    <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
+        admit(caller);
+        return changeAlone(action, path, caller, List.of(), work);
+    }
+
+    <T> T changeFiles(Action action, List<FilePath> paths, Caller caller, Change.Work<T> work) {
+        admit(caller);
+        FilePath first = paths.get(0);
+        List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
+        if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
+            SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
+            shared.run(first.space(), queued);
+            if (queued.outcome().isPresent()) {
+                writeBudget.add(caller.owner().id(), queued.writtenBytes());
+                return queued.outcome().get().get();
+            }
+        }
+        return changeAlone(action, first, caller, requests, work);
+    }
+
+    private void admit(Caller caller) {
+        beforeChange.run();
+        writeBudget.await(caller.owner().id());
+    }
+
+    /** A change that loses the race for a name again and again makes its last attempt with the exclusive lock. */
+    private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
+        String owner = caller.owner().id();
+        AtomicInteger attempts = new AtomicInteger();
+        return inTransaction(connection -> {
+            writeBudget.requireShortWait(owner);
+            boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
+            SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
+            ChangeTime time = ChangeTime.start(clock, restoreWindow);
+            Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
+                    : begin(connection, isExclusive, early, time);
+            T result;
+            try {
+                result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
+            } finally {
+                writeBudget.add(owner, change.rows().writtenBytes());
+                if (path.isPublic() && isExclusive && !caller.isAdministrator()) {
+                    writeBudget.addLockTime(owner, Duration.between(time.now(), clock.instant()));
+                }
+            }
+            change.require(action);
+            if (path.isPublic()) {
+                ownerCheck.on(change, action);
+            }
+            charge(change, path, action);
+            return result;
+        });
+    }
+
+    void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
+        admit(caller);
+        String owner = caller.owner().id();
+        inTransaction(connection -> {
+            writeBudget.requireShortWait(owner);
+            requireAccess(connection, from, to, caller);
+            SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
+            ChangeTime time = ChangeTime.start(clock, restoreWindow);
+            Change source = begin(connection, true, from, caller, time);
+            Change target = begin(connection, true, to, caller, time);
+            try {
+                TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
+                    work.on(source, target);
+                    return Sql.run(same, RUN_DEFERRED_TRIGGERS);
+                });
+            } finally {
+                writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
+            }
+            charge(target, to, Action.MOVE);
+            charge(source, from, Action.TRASH);
+            return null;
+        });
+    }
+
+    private <T> T inTransaction(Database.Work<T> work) {
+        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
+    }
+
+    /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */
+    private static void requireAccess(Connection connection, FilePath from, FilePath to, Caller caller)
+            throws SQLException {
+        PathLookup.require(connection, from, caller);
+        Found target = PathLookup.find(connection, to, caller);
+        if (!target.isVisible()) {
+            target.require(Right.ADD);
+        }
+    }
+
+    private static Change begin(Connection connection, boolean isExclusive, FilePath path, Caller caller,
+            ChangeTime time) throws SQLException {
+        return new Change(Optional.of(connection), isExclusive, caller, time,
+                EncryptionRule.check(connection, path, caller), List.of());
+    }
+
+    private static Change begin(Connection connection, boolean isExclusive, List<Request> early, ChangeTime time)
+            throws SQLException {
+        List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, time.now()).values());
+        return new Change(Optional.of(connection), isExclusive, early.get(0).caller(), time,
+                locked.get(0).encryption(), locked);
+    }
+
+    private void charge(Change change, FilePath path, Action action) throws SQLException {
+        if (action == Action.REWIND) {
+            Quota.addUnchecked(change.connection(), path.space(), change.growth());
+        } else {
+            Quota.add(change.connection(), path.space(), change.growth());
+        }
+        rowLimit.charge(change.connection(), change, path.space(), action);
+    }
+}
