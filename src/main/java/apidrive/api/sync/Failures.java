@@ -8,6 +8,7 @@ import java.util.Objects;
 
 import apidrive.api.s3.format.XmlElement;
 import apidrive.api.sync.ocs.Ocs;
+import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.Answer;
@@ -34,6 +35,9 @@ final class Failures {
         Document problem = Format.ofMediaType(answer.header("Content-Type").orElseThrow().split(";")[0])
                 .orElse(Format.JSON).readDocument(answer.body());
         String message = problem.text("detail").orElseThrow();
+        if (problem.text("type").orElseThrow().equals(Problem.BUSY.type())) {
+            answer.status(Problem.RATE_LIMITED.status());  // the phones take 503 for maintenance, and stop
+        }
         if (Ocs.isRoute(http)) {
             return Ocs.failure(answer, message, http);
         }

@@ -32,7 +32,7 @@ class RequestCostTest {
             S3 overwrite        |    4 |          9 |          10 |       1 |           4
             S3 upload part      | 1024 |         18 |          19 |       1 |           4
             S3 complete upload  | 1024 |         28 |          29 |       1 |           0
-            S3 DELETE           |    4 |         10 |          11 |       1 |           0
+            S3 DELETE           |    4 |          9 |          10 |       1 |           0
             WebDAV PUT          |    4 |         10 |          11 |       1 |           3
             WebDAV DELETE       |    4 |          9 |          10 |       1 |           0
             native PUT          |    4 |          7 |           8 |       1 |           3

@@ -198,7 +198,7 @@ class WorstTreeIT {
                 .getBytes(UTF_8)));
         requireAll(recipient.call("PROPFIND", "/remote.php/webdav/", null));
         assertThat(concurrently(24, number -> recipient.with("Depth", "0").status("PROPFIND", "/remote.php/webdav/")))
-                .isSubsetOf(207, 503);
+                .isSubsetOf(207, 429);
     }
 
     @Test
