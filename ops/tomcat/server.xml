@@ -19,13 +19,14 @@
            systemd.conf sets. Change both together. Further connections wait; only nginx gives each address a share.
          encodedSolidusHandling: file paths may contain %2F for a slash.
          encodedReverseSolidusHandling: names may contain a backslash (%5C). Never set allowBackslash, which makes it a slash.
+         relaxedPathChars: the desktop sync app sends [ and ] without percent-encoding.
          continueResponseTiming: a client that expects 100-continue is refused before it sends its file. -->
     <Connector port="8080" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
                maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="1024" maxConnections="2000"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
                URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"
-               encodedReverseSolidusHandling="passthrough"/>
+               encodedReverseSolidusHandling="passthrough" relaxedPathChars="[]"/>
     <Engine name="Catalina" defaultHost="localhost">
       <!-- The WAR is deployed once, at startup. -->
       <Host name="localhost" appBase="webapps" unpackWARs="true" autoDeploy="false" deployOnStartup="true">

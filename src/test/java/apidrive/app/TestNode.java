@@ -155,7 +155,7 @@ public final class TestNode implements AutoCloseable {
         http.setMaxResponseHeaderSize(40 * 1024);
         http.setUriCompliance(UriCompliance.from(
                 "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT,"
-                + "SUSPICIOUS_PATH_CHARACTERS"));
+                + "SUSPICIOUS_PATH_CHARACTERS,ILLEGAL_PATH_CHARACTERS"));
         ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
         connector.setHost("127.0.0.1");
         connector.setPort(port);

@@ -39,11 +39,12 @@ final class JettyServer {
     private static final int RESPONSE_HEADER_BYTES = 40 * 1024;  // an answer can repeat what a request sent
     private static final int BUFFER_STEP_BYTES = 4096;
     /**
-     * Allows percent signs, backslashes, control characters and empty names. Also needs WEB-INF/jetty-ee10-web.xml.
+     * Allows percent signs, backslashes, control characters, empty names, and square brackets without
+     * percent-encoding. Also needs WEB-INF/jetty-ee10-web.xml.
      */
     private static final UriCompliance ANY_FILE_NAME = UriCompliance.from(
             "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT,"
-            + "SUSPICIOUS_PATH_CHARACTERS");
+            + "SUSPICIOUS_PATH_CHARACTERS,ILLEGAL_PATH_CHARACTERS");
     private static final long STOP_MILLIS = 10_000;  // time for running requests to finish
 
     private final ConnectionMemory memory = new ConnectionMemory();

@@ -21,11 +21,14 @@ import jakarta.servlet.http.HttpServletResponse;
  * and either leaves {@code %5C} encoded too, or reads it as a slash.
  *
  * <p>Refuses the segments {@code .} and {@code ..}, which containers, proxies and routes resolve in different ways.
+ * Of the characters that need percent-encoding (RFC 3986 §3.3), accepts only square brackets, which the desktop sync
+ * app sends as they are. Jetty can allow only all or none of these characters.
  */
 public final class ExactPathFilter extends HttpFilter {
     /** Containers drop what follows a semicolon, so the name {@code ..;a} must be sent as {@code ..%3Ba}. */
     private static final Pattern DOT_SEGMENT = Pattern.compile("(?i)(?:/|%2f)(?:\\.|%2e){1,2}(?:/|%2f|;|$)");
-    private static final Pattern CHANGED = Pattern.compile(";|%25|%5[Cc]");
+    private static final Pattern CHANGED = Pattern.compile("[;\\[\\]]|%25|%5[Cc]");
+    private static final Pattern UNENCODED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/%\\[\\]-]");
 
     private final transient ProtocolFilter protocols;
 
@@ -41,6 +44,10 @@ public final class ExactPathFilter extends HttpFilter {
             protocols.refusal(MALFORMED.because("'.' and '..' cannot be segments of a path"), request).write(response);
             return;
         }
+        if (UNENCODED.matcher(uri).find()) {
+            protocols.refusal(MALFORMED.because("the path is not percent-encoded"), request).write(response);
+            return;
+        }
         HttpServletRequest exact;
         try {
             exact = CHANGED.matcher(uri).find() ? new ExactRequest(request) : request;
@@ -51,7 +58,7 @@ public final class ExactPathFilter extends HttpFilter {
         chain.doFilter(exact, response);
     }
 
-    /** A request whose semicolons are percent-encoded, and so have no special meaning. */
+    /** A request whose semicolons and square brackets are percent-encoded, and so have no special meaning. */
     private static final class ExactRequest extends HttpServletRequestWrapper {
         private final String path;
 
@@ -68,12 +75,13 @@ public final class ExactPathFilter extends HttpFilter {
 
         @Override
         public String getRequestURI() {
-            return super.getRequestURI().replace(";", "%3B");
+            return super.getRequestURI().replace(";", "%3B").replace("[", "%5B").replace("]", "%5D");
         }
 
         @Override
         public StringBuffer getRequestURL() {
-            return new StringBuffer(super.getRequestURL().toString().replace(";", "%3B"));
+            StringBuffer url = super.getRequestURL();  // its host may be an IPv6 address in brackets
+            return url.replace(url.length() - super.getRequestURI().length(), url.length(), getRequestURI());
         }
 
         @Override

@@ -54,6 +54,17 @@ class FirstFiltersTest {
     }
 
     @Test
+    void only_square_brackets_need_no_percent_encoding() throws IOException {
+        ada.write(FILES + "public/a%5B1%5D", "brackets");
+
+        assertThat(get(FILES + "public/a[1]", "localhost")).startsWith("HTTP/1.1 200 ");
+        assertThat(get("/dav/public/a[1]", "localhost")).startsWith("HTTP/1.1 200 ");
+        for (char other : "{|^`<\"\\\u00e9".toCharArray()) {
+            assertThat(get(FILES + "public/a" + other, "localhost")).startsWith("HTTP/1.1 400 ");
+        }
+    }
+
+    @Test
     void an_s3_client_gets_that_refusal_in_its_own_form() throws IOException {
         assertThat(get("/s3/bucket/a/../b", "localhost")).startsWith("HTTP/1.1 400 ").contains("<Error>");
     }
