@@ -2,8 +2,8 @@
 -- shared with them. Each idle app asks twice a minute, so this is one statement, and a function like find_paths.
 -- A share is left out if it cannot be read, is in the trash, or is inside another folder of the result.
 CREATE FUNCTION directory.find_mounts(of_account uuid, sent_credential uuid, sent_session uuid, most_shares integer)
-RETURNS TABLE (kind text, space_name text, entry bigint, key text, created_at timestamptz, is_encrypted boolean,
-               total_bytes bigint, total_files bigint, total_tag bigint, is_behind boolean)
+RETURNS TABLE (kind text, space_name text, entry bigint, key text, is_whole_space boolean, created_at timestamptz,
+               is_encrypted boolean, total_bytes bigint, total_files bigint, total_tag bigint, is_behind boolean)
 LANGUAGE plpgsql STABLE ROWS 10
 SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
 #variable_conflict use_column
@@ -38,11 +38,11 @@ BEGIN
                                        AND (share.space, entry) IN (SELECT space, entry FROM received))
                   FROM up)
          LIMIT most_shares)
-    SELECT kind, found.name::text, mount.entry, top.key::text, top.created_at, found.key_id IS NOT NULL,
-           total.bytes, total.files, total.tag, directory.has_waiting_rows(mount.space)
+    SELECT kind, found.name::text, mount.entry, top.key::text, top.parent IS NULL, top.created_at,
+           found.key_id IS NOT NULL, total.bytes, total.files, total.tag, directory.has_waiting_rows(mount.space)
       FROM (SELECT * FROM own UNION ALL SELECT * FROM shown) AS mount
      CROSS JOIN LATERAL (SELECT name, key_id FROM directory.space WHERE space = mount.space OFFSET 0) AS found
-     CROSS JOIN LATERAL (SELECT key, created_at FROM directory.entry
+     CROSS JOIN LATERAL (SELECT key, parent, created_at FROM directory.entry
                           WHERE space = mount.space AND entry = mount.entry OFFSET 0) AS top
       LEFT JOIN LATERAL (SELECT bytes, files, tag FROM directory.total
                           WHERE space = mount.space AND entry = mount.entry LIMIT 1) AS total ON true

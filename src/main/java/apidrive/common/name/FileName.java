@@ -69,14 +69,23 @@ public final class FileName {
      * or onto the drive if it was too long for a file system already.
      */
     public static String marked(String name, String mark) {
-        int room = (bytes(name) > MAX_LOCAL_BYTES ? MAX_BYTES : MAX_LOCAL_BYTES) - bytes(mark);
+        return marked(name, mark, bytes(name) > MAX_LOCAL_BYTES ? MAX_BYTES : MAX_LOCAL_BYTES);
+    }
+
+    /** Inserts a short text before the extension, and shortens the name so that the result fits into these bytes. */
+    public static String marked(String name, String mark, int maxBytes) {
         int dot = name.lastIndexOf('.');
-        String extension = dot > 0 && bytes(name.substring(dot)) < room ? name.substring(dot) : "";
-        int end = name.length() - extension.length();
-        while (bytes(name.substring(0, end) + extension) > room) {
-            end = name.offsetByCodePoints(end, -1);
+        String extension = dot > 0 && bytes(mark + name.substring(dot)) < maxBytes ? name.substring(dot) : "";
+        return withEnd(name.substring(0, name.length() - extension.length()), mark + extension, maxBytes);
+    }
+
+    /** Joins two texts, and shortens the first so that the result fits into these bytes, if it can. */
+    public static String withEnd(String start, String end, int maxBytes) {
+        int length = start.length();
+        while (length > 0 && bytes(start.substring(0, length) + end) > maxBytes) {
+            length = start.offsetByCodePoints(length, -1);
         }
-        return name.substring(0, end) + mark + extension;
+        return start.substring(0, length) + end;
     }
 
     private static boolean isDots(String name) {

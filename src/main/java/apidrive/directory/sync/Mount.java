@@ -9,15 +9,17 @@ import apidrive.directory.log.FolderTotal;
  * A space or a share that a {@link PersonalTree} includes.
  *
  * @param entry the number of its top folder, or of the shared file or folder
- * @param key   the key of that entry; a slash for the top folder of a space
+ * @param key   the key of that entry; only a slash for the top folder of a space, and for a folder with an empty name
  */
-public record Mount(Kind kind, String space, long entry, String key, Instant createdAt, boolean isEncrypted,
-        FolderTotal total) {
+public record Mount(Kind kind, String space, long entry, String key, boolean isWholeSpace, Instant createdAt,
+        boolean isEncrypted, FolderTotal total) {
     /** Why the person has the files. */
     public enum Kind { OWN, GROUP, SHARE }
 
     private static final String OF_GROUP = " (group";
     private static final String OF_SHARE = " (from ";
+    /** The desktop app ignores a longer name. */
+    private static final int MAX_NAME_BYTES = 254;
 
     /** Whether a name at the top of a tree has the form that {@link #name} gives. */
     static boolean mayHaveName(String name) {
@@ -30,16 +32,17 @@ public record Mount(Kind kind, String space, long entry, String key, Instant cre
 
     /**
      * Returns a name for the top of a tree, such as {@code team (group)} or {@code Plan (from ada).odt}. The mark is
-     * always there. So the name never passes between this and an own folder, which would send the files that an app
-     * has not uploaded yet to other people; and nobody can share a folder with the name that a phone uploads to.
+     * always there. So an ordinary own folder never has this name before or after, which would send the files that an
+     * app has not uploaded yet to other people; and nobody can share a folder with the name that a phone uploads to.
      *
      * @param attempt 0, or the number of the names that were taken
      */
     String name(int attempt) {
         String mark = (kind == Kind.GROUP ? OF_GROUP : OF_SHARE + space) + (" " + entry).repeat(attempt) + ")";
-        if (key.equals("/")) {
+        if (isWholeSpace) {
             return (kind == Kind.GROUP ? space : "All files") + mark;
         }
-        return isFolder() ? key.substring(0, key.length() - 1) + mark : FileName.marked(key, mark);
+        return isFolder() ? FileName.withEnd(key.substring(0, key.length() - 1), mark, MAX_NAME_BYTES)
+                : FileName.marked(key, mark, MAX_NAME_BYTES);
     }
 }

@@ -20,6 +20,8 @@ import apidrive.directory.log.Fold;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 
@@ -101,25 +103,33 @@ final class Mounts {
     private void add(ResultSet row) throws SQLException {
         Mount mount = new Mount(Mount.Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT)),
                 row.getString("space_name"), row.getLong("entry"), row.getString("key"),
-                Instants.instant(row, "created_at"), row.getBoolean("is_encrypted"), FolderTotal.of(row));
+                row.getBoolean("is_whole_space"), Instants.instant(row, "created_at"), row.getBoolean("is_encrypted"),
+                FolderTotal.of(row));
         all.add(mount);
         if (row.getBoolean("is_behind") && !mount.isEncrypted()) {
             spacesBehind.add(mount.space());
         }
     }
 
-    /** An own file or folder keeps its name. Names that differ only in case clash on Windows and macOS. */
+    /**
+     * An own file or folder keeps its name. Of mounts that want the same name, none gets it: if it passed from one to
+     * another, an app would send its new files to the wrong one. Names that differ only in case clash on Windows and
+     * macOS.
+     */
     private Map<String, Mount> chooseNames() {
         Map<String, Mount> named = new LinkedHashMap<>();
-        Set<String> used = new HashSet<>();
+        Multiset<String> wanted = HashMultiset.create();
         List<Mount> waiting = all.stream().filter(mount -> mount.kind() != Mount.Kind.OWN && !mount.isEncrypted())
                 .toList();
         for (int attempt = 0; !waiting.isEmpty(); attempt++) {
             Set<String> own = takenByOwnFiles(waiting, attempt);
+            for (Mount mount : waiting) {
+                wanted.add(mount.name(attempt).toLowerCase(Locale.ROOT));
+            }
             List<Mount> clashing = new ArrayList<>();
             for (Mount mount : waiting) {
                 String name = mount.name(attempt);
-                if (!own.contains(name) && used.add(name.toLowerCase(Locale.ROOT))) {
+                if (!own.contains(name) && wanted.count(name.toLowerCase(Locale.ROOT)) == 1) {
                     named.put(name, mount);
                 } else {
                     clashing.add(mount);

@@ -119,7 +119,7 @@ public final class PersonalTree {
         for (Map.Entry<String, Mount> named : mountsByName().entrySet()) {
             Mount mount = named.getValue();
             int depth = !mount.space().equals(path.space()) ? -1
-                    : mount.key().equals("/") ? 0 : entries.get().indexOf(mount.entry());
+                    : mount.isWholeSpace() ? 0 : entries.get().indexOf(mount.entry());
             if (depth >= 0) {
                 return Optional.of(named.getKey() + (mount.isFolder() ? "/" : "") + below(path.first(depth), path));
             }
@@ -210,7 +210,7 @@ public final class PersonalTree {
             return new Place(descend(top, path), Mount.Kind.OWN, path.isEmpty());
         }
         FilePath space = FilePath.parse(mount.space(), "");
-        FilePath mounted = mount.key().equals("/") ? space
+        FilePath mounted = mount.isWholeSpace() ? space
                 : database.autocommit(connection -> PathLookup.pathOf(connection, space, mount.entry(), caller));
         String rest = firstAndRest.length > 1 ? firstAndRest[1] : "";
         if (!mount.isFolder() && !rest.isEmpty()) {

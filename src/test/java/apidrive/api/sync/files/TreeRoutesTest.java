@@ -147,6 +147,28 @@ class TreeRoutesTest {
     }
 
     @Test
+    void the_name_of_a_share_does_not_pass_to_another() {
+        Stream.of("a/Docs/file", "b/Docs/file").forEach(path -> write(ada, path));
+        share("b/Docs/", "read");
+        assertThat(bob.list("", TAG)).containsKey("Docs" + fromAda + "/");
+
+        share("a/Docs/", "read");
+
+        assertThat(bob.list("", TAG)).hasSize(3).doesNotContainKey("Docs" + fromAda + "/");
+    }
+
+    @Test
+    void a_share_with_an_empty_or_long_name_gets_one_that_the_app_accepts() {
+        String longest = "\u4e2d".repeat(85);
+        Stream.of("a//file", longest + "/file", "a/" + longest).forEach(path -> write(ada, path));
+        Stream.of("a//", longest + "/", "a/" + longest).forEach(path -> share(path, "read"));
+
+        assertThat(bob.list("", TAG).keySet()).hasSize(4)
+                .allSatisfy(name -> assertThat(name.replace("/", "").getBytes(UTF_8)).hasSizeLessThan(255));
+        assertThat(bob.files().read(encoded(fromAda + "/file"))).isEqualTo("a//file");
+    }
+
+    @Test
     void an_encrypted_space_is_left_out_but_the_groups_of_its_owner_sync() {
         String upload = "/remote.php/dav/uploads/" + ada.name() + "/1/";
         write(ada, "stands-for-an-encrypted-name");
