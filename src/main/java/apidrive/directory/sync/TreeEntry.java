@@ -4,6 +4,7 @@ import java.time.Instant;
 
 import apidrive.directory.dav.Resource;
 import apidrive.directory.right.Caller;
+import com.google.common.collect.Comparators;
 
 /**
  * A file or folder in a {@link PersonalTree}.
@@ -13,8 +14,9 @@ import apidrive.directory.right.Caller;
  * @param isFixed whether it is the top of the tree, of a group or of a share, which cannot be moved or deleted there
  */
 public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean isFixed) {
-    /** The desktop app refuses to download a file from an earlier time. */
+    /** The desktop app refuses to download a file from an earlier or later time. */
     private static final Instant EARLIEST = Instant.ofEpochSecond(1);
+    private static final Instant LATEST = Instant.ofEpochSecond(0xFFFF_FFFEL);  // in the year 2106
 
     public boolean isFolder() {
         return resource.path().isFolder();
@@ -33,6 +35,6 @@ public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean
 
     /** The time that an app gives to its copy. */
     public Instant modifiedAt() {
-        return resource.modifiedAt().isBefore(EARLIEST) ? EARLIEST : resource.modifiedAt();
+        return Comparators.min(Comparators.max(resource.modifiedAt(), EARLIEST), LATEST);
     }
 }

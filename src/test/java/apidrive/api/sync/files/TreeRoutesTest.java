@@ -71,6 +71,15 @@ class TreeRoutesTest {
     }
 
     @Test
+    void a_date_that_the_app_would_refuse_is_shown_as_the_nearest_other() {
+        ada.files().put("early", "x", "X-OC-Mtime", "-1").is(201);
+        ada.files().put("late", "x", "X-OC-Mtime", "99999999999").is(201);
+
+        assertThat(ada.list("", "d:getlastmodified")).contains(entry("early", "Thu, 01 Jan 1970 00:00:01 GMT"),
+                entry("late", "Sun, 07 Feb 2106 06:28:14 GMT"));
+    }
+
+    @Test
     void a_change_gives_new_tags_to_exactly_the_folders_above_it() {
         Stream.of("a/b/file", "c/file").forEach(path -> ada.browser().write(FILES + team + "/" + path, "one"));
         List<String> above = List.of("", teamFolder, teamFolder + "a/", teamFolder + "a/b/");
