@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,6 +27,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
+import apidrive.directory.Precondition;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
@@ -148,7 +150,14 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
     private Answer complete(TreeRequest request, Multipart upload) throws IOException {
         Caller caller = request.tree().caller();
         DavRequest file = TreeRoutes.upload(dav, request, request.urls().destinationText(request.http()));
-        return dav.put(file, (label, stat, condition) -> {
+        boolean mayReplace = !"F".equalsIgnoreCase(request.http().getHeader("Overwrite"));
+        return dav.put(file, (label, stat, ofHeaders) -> {
+            Precondition condition = mayReplace ? ofHeaders : current -> {
+                if (current.isPresent()) {
+                    throw PRECONDITION_FAILED.because("the destination exists, and Overwrite is F");
+                }
+                ofHeaders.require(current);
+            };
             Multiparts.WithParts sent = uploads.withParts(upload).numbered();
             file.drive().requireWritable(file.path(), sent.size(), condition);
             Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());

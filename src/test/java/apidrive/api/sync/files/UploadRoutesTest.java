@@ -125,6 +125,15 @@ class UploadRoutesTest {
     }
 
     @Test
+    void a_move_that_forbids_overwriting_needs_a_free_name() {
+        ada.files().write("taken", "older");
+        begin(ada).write("1", "abc");
+
+        finish(ada, "taken", "Overwrite", "F").is(412);
+        finish(ada, "free", "Overwrite", "F").is(201);
+    }
+
+    @Test
     void another_credential_does_not_find_the_upload() {
         begin(ada).write("1", "planted");
         SyncApp other = new SyncApp(ada.name(), ada.browser(),
