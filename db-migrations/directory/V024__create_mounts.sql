@@ -53,3 +53,18 @@ $$;
 COMMENT ON FUNCTION directory.find_mounts(uuid, uuid, uuid, integer) IS
     'Returns one row for the space of an account, for that of each of its groups, and for each of the oldest shares '
     'that it has received; none if the request has lost its access';
+
+-- An app reads the rights in a folder again only if the folder's tag has changed. The log covers changes of shares.
+CREATE FUNCTION directory.note_shared_entries() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO directory.changed_entry (space, entry)
+    SELECT space, entry FROM directory.share WHERE subject = 'account ' || COALESCE(NEW.group_id, OLD.group_id);
+    RETURN NULL;
+END
+$$;
+
+COMMENT ON FUNCTION directory.note_shared_entries() IS
+    'Adds a row of changed_entry for each entry that is shared with the group of a row of membership';
+
+CREATE TRIGGER note_change AFTER INSERT OR DELETE ON directory.membership
+    FOR EACH ROW EXECUTE FUNCTION directory.note_shared_entries();

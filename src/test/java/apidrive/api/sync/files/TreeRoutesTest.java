@@ -109,6 +109,19 @@ class TreeRoutesTest {
     }
 
     @Test
+    void rights_that_come_with_a_group_give_a_new_tag() {
+        write(ada, "shared/inner/file");
+        admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + bob.name());
+        share("shared/", "read");
+        TestFiles.share(ada.browser(), ada.name() + "/shared/inner/", "With", team, "Rights", List.of("change"));
+        String before = bob.property("shared" + fromAda + "/", TAG);
+
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + bob.name());
+
+        assertThat(bob.property("shared" + fromAda + "/", TAG)).isNotEqualTo(before);
+    }
+
+    @Test
     void the_letters_follow_the_rights() {
         Stream.of("read/file", "read/inner/file", "plan.odt", "inbox/file").forEach(path -> write(ada, path));
         write(bob, "own");
