@@ -134,10 +134,12 @@ class RestoredTreeTest {
         node.directory().execute("UPDATE directory.data_fingerprint SET value = value");
     }
 
-    /** Has PostgreSQL evaluate a condition whenever the node reads the entry with this key. */
+    /** Has PostgreSQL evaluate a condition whenever a request, but no job, reads the entry with this key. */
     private static void atRow(String key, String condition) {
-        node.directory().execute("ALTER POLICY fault ON directory.entry USING (CASE WHEN key = '" + key + "' THEN "
-                + condition + " ELSE true END)");
+        node.directory().execute("""
+                ALTER POLICY fault ON directory.entry
+                USING (CASE WHEN key = '%s' AND current_query() ~ 'find_paths|total_tag' THEN %s ELSE true END)"""
+                .formatted(key, condition));
     }
 
     private boolean isListed() {
