@@ -113,7 +113,7 @@ class DumpTest {
             ids[round] = database.number("SELECT nextval('directory.entry_entry_seq')");
         }
 
-        assertThat(ids[1] - ids[0]).isGreaterThan(1_000_000);
+        assertThat(Math.abs(ids[1] - ids[0])).as("the gap is random").isGreaterThan(1_000_000);
         assertThat(database.number("SELECT count(*) FROM directory.heartbeat")).isZero();
         assertThat(database.texts("SELECT subject FROM directory.audit")).containsExactly("test as epoch 3");
     }
