@@ -90,12 +90,13 @@ public final class Resources {
 
     /**
      * Visits what a folder from {@link #findWithTotal} contains, except entries with an empty name, whose URL clients
-     * take for that of the folder. No transaction is open while {@code visitor} runs. Throws FILE_NOT_FOUND.
+     * take for that of the folder. No transaction is open while {@code visitor} runs. Throws FILE_NOT_FOUND,
+     * also if another folder has taken the path or the caller may no longer list it: a client would take the shorter
+     * listing for deletions.
      */
     public void forEachChild(Resource folder, Caller caller, Visitor visitor) throws IOException {
         Iterable<Resource> children = Page.<Resource>stream(last ->
-                page(folder.path(), caller, last.map(child -> child.path().key()).orElse(""), folder.isCurrent()))
-                ::iterator;
+                page(folder, caller, last.map(child -> child.path().key()).orElse("")))::iterator;
         for (Resource child : children) {
             visitor.visit(child);
         }
@@ -127,14 +128,16 @@ public final class Resources {
         });
     }
 
-    private Page<Resource> page(FilePath folder, Caller caller, String after, boolean isCurrent) {
+    private Page<Resource> page(Resource listed, Caller caller, String after) {
+        FilePath folder = listed.path();
         return database.inSnapshot(connection -> {
             PathState state = PathState.find(connection, folder, caller);
             Found found = state.found();
-            if (!found.isVisible()) {
+            boolean mayList = found.inherited().has(Right.SEE);
+            if (!found.isVisible() || found.last() != listed.id() || !mayList && listed.total().isPresent()) {
                 throw PathLookup.notFound(folder);
             }
-            if (!found.inherited().has(Right.SEE)) {
+            if (!mayList) {
                 return Page.empty();
             }
             List<Lock> above = state.hasLocks() ? LockRows.covering(connection, found.space(), folder) : List.of();
@@ -148,7 +151,7 @@ public final class Resources {
                 boolean isLocked = !locked.isEmpty()
                         && locked.contains(Digest.of(path.key().getBytes(StandardCharsets.UTF_8)));
                 return child(row, path, found.inherited(),
-                        isLocked ? LockRows.covering(connection, found.space(), path) : above, isCurrent);
+                        isLocked ? LockRows.covering(connection, found.space(), path) : above, listed.isCurrent());
             }, found.space(), found.last(), after, page.wanted(), subjects);
         });
     }
