@@ -38,7 +38,10 @@ BEGIN
                                        AND (share.space, entry) IN (SELECT space, entry FROM received))
                   FROM up)
          LIMIT most_shares)
-    SELECT kind, found.name::text, mount.entry, top.key::text, top.parent IS NULL, top.created_at,
+    -- No app shows more of a name. Its end has the extension, or the slash of a folder.
+    SELECT kind, found.name::text, mount.entry,
+           CASE WHEN length(top.key) > 300 THEN left(top.key, 260) || right(top.key, 40) ELSE top.key END::text,
+           top.parent IS NULL, top.created_at,
            found.key_id IS NOT NULL, total.bytes, total.files, total.tag, directory.has_waiting_rows(mount.space)
       FROM (SELECT * FROM own UNION ALL SELECT * FROM shown) AS mount
      CROSS JOIN LATERAL (SELECT name, key_id FROM directory.space WHERE space = mount.space OFFSET 0) AS found

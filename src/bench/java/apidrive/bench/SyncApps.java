@@ -33,7 +33,7 @@ record SyncApps(Testbed testbed) implements Section {
     private static final String DATABASE = "bench_sync";
     private static final int APPS = 1_000;
     private static final int GROUP_SIZE = 10;
-    private static final int WARM_UP_POLLS = 30_000;
+    private static final int WARM_UP_POLLS = 15_000;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
     private static final int INTERVALS = 4;
     private static final double TARGET_CORES = 0.1;

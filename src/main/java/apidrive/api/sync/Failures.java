@@ -18,8 +18,6 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Writes errors in the forms whose message the apps show to the user. */
 final class Failures {
-    private static final int FIRST_SERVER_ERROR = 500;
-
     private Failures() {
     }
 
@@ -29,14 +27,14 @@ final class Failures {
         if (answer.status() == UNAUTHENTICATED.status()) {
             answer.with("WWW-Authenticate", AuthHeaders.BASIC_CHALLENGE);
         }
-        if (answer.status() >= FIRST_SERVER_ERROR && isListingForDesktop(http)) {
-            answer.status(MALFORMED.status());
-        }
         Document problem = Format.ofMediaType(answer.header("Content-Type").orElseThrow().split(";")[0])
                 .orElse(Format.JSON).readDocument(answer.body());
         String message = problem.text("detail").orElseThrow();
         if (problem.text("type").orElseThrow().equals(Problem.BUSY.type())) {
             answer.status(Problem.RATE_LIMITED.status());  // the phones take 503 for maintenance, and stop
+        }
+        if (answer.status() >= Problem.RATE_LIMITED.status() && isListingForDesktop(http)) {
+            answer.status(MALFORMED.status());
         }
         if (Ocs.isRoute(http)) {
             return Ocs.failure(answer, message, http);

@@ -3,6 +3,9 @@ package apidrive.common.name;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -81,11 +84,10 @@ public final class FileName {
 
     /** Joins two texts, and shortens the first so that the result fits into these bytes, if it can. */
     public static String withEnd(String start, String end, int maxBytes) {
-        int length = start.length();
-        while (length > 0 && bytes(start.substring(0, length) + end) > maxBytes) {
-            length = start.offsetByCodePoints(length, -1);
-        }
-        return start.substring(0, length) + end;
+        CharBuffer text = CharBuffer.wrap(start);
+        UTF_8.newEncoder().onMalformedInput(CodingErrorAction.REPLACE)
+                .encode(text, ByteBuffer.allocate(Math.max(0, maxBytes - bytes(end))), true);
+        return start.substring(0, text.position()) + end;
     }
 
     private static boolean isDots(String name) {

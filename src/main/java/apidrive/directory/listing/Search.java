@@ -1,7 +1,5 @@
 package apidrive.directory.listing;
 
-import static apidrive.common.problem.Problem.BUSY;
-import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.sql.Array;
@@ -30,6 +28,7 @@ import apidrive.directory.FileRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.directory.share.Share;
 
 /**
@@ -139,9 +138,9 @@ public final class Search {
      * Returns the numbers of the entries that a query finds, in its order. The result is never cut short: this throws
      * BUSY if the queue is full, and TOO_LARGE if the query finds too much or takes too long.
      */
-    public List<Long> find(TreeQuery query, Caller caller) {
+    public List<Long> find(TreeQuery query) {
         try {
-            return inTurn(connection -> query.run(connection, caller));
+            return inTurn(query::run);
         } catch (SqlFailure e) {
             throw e.is(SqlFailure.QUERY_CANCELED)
                     ? TOO_LARGE.because("the search took too long; search in a smaller folder", e) : e;
@@ -192,7 +191,7 @@ public final class Search {
     /** Reads all rows at once, at most 5 MB, because PostgreSQL never runs the query of a cursor in parallel. */
     private static List<Match> matches(Connection connection, PathLookup.Found place, NamePattern pattern, int limit)
             throws SQLException {
-        if (!TreeQuery.isSearchable(place)) {
+        if (!place.isVisible() || place.path().isFolder() && !place.inherited().has(Right.SEE)) {
             return List.of();
         }
         String space = place.path().space();

@@ -9,31 +9,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.FilePath;
-import apidrive.directory.PathLookup;
-import apidrive.directory.PathLookup.Found;
-import apidrive.directory.PathState;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.Right;
 
 /**
  * A search by any {@link Condition}, at and below some files and folders. {@link Search} runs it. It visits only these
  * folders, so that the response time reveals nothing about others.
  *
- * @param places those that the caller may not see are left out
+ * @param tops   the caller may see them with all that they contain
  * @param order  entries that are equal in all of it are ordered by their numbers
  * @param offset how many entries to skip
  * @param limit  the most entries to return; any number, but see {@link #MAX_RESULTS}
  */
-public record TreeQuery(List<FilePath> places, Condition condition, List<Order> order, long offset, long limit) {
+public record TreeQuery(List<Top> tops, Condition condition, List<Order> order, long offset, long limit) {
     /** More results are an error, because an app takes a missing file for a deleted one. Each takes 30 bytes. */
     public static final int MAX_RESULTS = 20_000;
 
     /** Leaves out the top folders of spaces and entries with an empty name, which no listing shows. */
     private static final String MATCHES = """
             WITH RECURSIVE place AS (
-                SELECT found.* FROM (SELECT DISTINCT * FROM unnest(?::integer[], ?::bigint[])) AS given (of_space, id),
-                       LATERAL (SELECT * FROM directory.entry WHERE space = of_space AND entry = id LIMIT 1) AS found),
+                SELECT found.* FROM unnest(?::text[], ?::bigint[]) AS given (space_name, id), LATERAL (
+                       SELECT * FROM directory.entry
+                        WHERE space = (SELECT space FROM directory.space WHERE name = space_name) AND entry = id
+                        LIMIT 1) AS found),
             folder AS (
                 SELECT space, entry FROM place WHERE version IS NULL
                  UNION
@@ -59,12 +55,13 @@ public record TreeQuery(List<FilePath> places, Condition condition, List<Order> 
     public record Order(Condition.Field field, boolean isDescending) {
     }
 
-    List<Long> run(Connection connection, Caller caller) throws SQLException {
-        List<Found> visible = PathState.find(connection,
-                        places.stream().map(place -> new PathLookup.Request(place, caller)).toList())
-                .stream().map(PathState::found).filter(TreeQuery::isSearchable).toList();
-        List<Object> values = new ArrayList<>(List.of(Sql.array(connection, "integer", visible, Found::space),
-                Sql.array(connection, "bigint", visible, Found::last)));
+    /** A file or folder at which the search begins. Its path could take a thousand times the memory. */
+    public record Top(String space, long entry) {
+    }
+
+    List<Long> run(Connection connection) throws SQLException {
+        List<Object> values = new ArrayList<>(List.of(Sql.array(connection, "text", tops, Top::space),
+                Sql.array(connection, "bigint", tops, Top::entry)));
         values.addAll(condition.values);
         values.addAll(List.of(offset, Math.min(limit, MAX_RESULTS + 1)));
         String keys = order.stream().map(key -> key.field().sql + (key.isDescending() ? " DESC, " : ", "))
@@ -75,10 +72,5 @@ public record TreeQuery(List<FilePath> places, Condition condition, List<Order> 
             throw TOO_LARGE.because("the search finds more than " + MAX_RESULTS + " files; ask for fewer at a time");
         }
         return ids;
-    }
-
-    /** Whether the caller may see a place with all that it contains. */
-    static boolean isSearchable(Found place) {
-        return place.isVisible() && (!place.path().isFolder() || place.inherited().has(Right.SEE));
     }
 }

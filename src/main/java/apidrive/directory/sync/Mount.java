@@ -9,7 +9,8 @@ import apidrive.directory.log.FolderTotal;
  * A space or a share that a {@link PersonalTree} includes.
  *
  * @param entry the number of its top folder, or of the shared file or folder
- * @param key   the key of that entry; only a slash for the top folder of a space, and for a folder with an empty name
+ * @param key   the key of that entry, without the middle of a long one; only a slash for the top folder of a
+ *              space, and for a folder with an empty name
  */
 public record Mount(Kind kind, String space, long entry, String key, boolean isWholeSpace, Instant createdAt,
         boolean isEncrypted, FolderTotal total) {

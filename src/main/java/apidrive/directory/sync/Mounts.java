@@ -122,13 +122,16 @@ final class Mounts {
         List<Mount> waiting = all.stream().filter(mount -> mount.kind() != Mount.Kind.OWN && !mount.isEncrypted())
                 .toList();
         for (int attempt = 0; !waiting.isEmpty(); attempt++) {
-            Set<String> own = takenByOwnFiles(waiting, attempt);
+            List<String> names = new ArrayList<>();
             for (Mount mount : waiting) {
-                wanted.add(mount.name(attempt).toLowerCase(Locale.ROOT));
+                names.add(mount.name(attempt));
             }
+            names.forEach(name -> wanted.add(name.toLowerCase(Locale.ROOT)));
+            Set<String> own = takenByOwnFiles(names);
             List<Mount> clashing = new ArrayList<>();
-            for (Mount mount : waiting) {
-                String name = mount.name(attempt);
+            for (int index = 0; index < names.size(); index++) {
+                Mount mount = waiting.get(index);
+                String name = names.get(index);
                 if (!own.contains(name) && wanted.count(name.toLowerCase(Locale.ROOT)) == 1) {
                     named.put(name, mount);
                 } else {
@@ -140,8 +143,8 @@ final class Mounts {
         return named;
     }
 
-    private Set<String> takenByOwnFiles(List<Mount> mounts, int attempt) {
+    private Set<String> takenByOwnFiles(List<String> names) {
         return Set.copyOf(database.autocommit(connection -> Sql.rows(connection, TAKEN, row -> row.getString(1),
-                Sql.array(connection, "text", mounts, mount -> mount.name(attempt)), own().space(), own().entry())));
+                connection.createArrayOf("text", names.toArray()), own().space(), own().entry())));
     }
 }

@@ -1,9 +1,12 @@
 package apidrive.directory.sync;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +21,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.dav.Resources;
+import apidrive.directory.listing.TreeQuery;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -154,9 +158,7 @@ public final class PersonalTree {
                     new TreeEntry(folder.path() + keyOf(child), child, folder.kind(), false)));
         }
         if (isWholeTree) {
-            for (String name : mountsByName().keySet()) {
-                visitor.visit(get(name));
-            }
+            forEachMount(visitor);
         }
         if (fingerprint != null && !fingerprint.equals(new DataFingerprint(database).current())) {
             throw DIRECTORY_UNAVAILABLE.because("the directory was restored during this listing; ask again");
@@ -173,13 +175,18 @@ public final class PersonalTree {
         });
     }
 
-    /** Returns the files and folders of the drive that make up a path of the tree. Throws FILE_NOT_FOUND. */
-    public List<FilePath> places(String path) {
-        if (!path.isEmpty() || !hasMounts) {
-            return List.of(get(path).resource().path());
+    /** Returns where a search below a path of the tree begins. Throws FILE_NOT_FOUND and FORBIDDEN. */
+    public List<TreeQuery.Top> tops(String path) {
+        if (path.isEmpty() && hasMounts) {
+            return Stream.concat(Stream.of(mounts().own()), mountsByName().values().stream())
+                    .filter(mount -> !mount.isEncrypted())
+                    .map(mount -> new TreeQuery.Top(mount.space(), mount.entry())).toList();
         }
-        return Stream.concat(Stream.of(top).filter(any -> !mounts().own().isEncrypted()),
-                mountsByName().keySet().stream().map(this::resolve)).toList();
+        Resource found = get(path).resource();
+        if (found.path().isFolder() && found.total().isEmpty()) {
+            throw FORBIDDEN.because("you may not list '" + path + "'");
+        }
+        return List.of(new TreeQuery.Top(found.path().space(), found.id()));
     }
 
     /** Returns the names of the own space and of the groups, except those that are encrypted. */
@@ -191,6 +198,22 @@ public final class PersonalTree {
     /** Returns the quota that a folder counts against; empty if there is none, or the person may not know it. */
     public Optional<Resources.Quota> quota(String space) {
         return resources.quota(space, caller);
+    }
+
+    /** Throws BUSY if a share has ended meanwhile. It may only have moved, and an app would delete it. */
+    private void forEachMount(Visitor visitor) throws IOException {
+        Map<TreeQuery.Top, String> waiting = new HashMap<>();
+        mountsByName().forEach((name, mount) -> waiting.put(new TreeQuery.Top(mount.space(), mount.entry()), name));
+        resources.forEachById(mountsByName().values().stream().map(Mount::entry).toList(), caller, found -> {
+            String name = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
+            if (name != null) {
+                visitor.visit(new TreeEntry(name + (found.path().isFolder() ? "/" : ""), found,
+                        mountsByName().get(name).kind(), true));
+            }
+        });
+        if (!waiting.isEmpty()) {
+            throw BUSY.because("your shares have changed during this listing; ask again");
+        }
     }
 
     private Resource wholeTree() {

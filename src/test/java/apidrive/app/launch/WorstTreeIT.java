@@ -197,8 +197,8 @@ class WorstTreeIT {
                 <propfind xmlns="DAV:"><prop><trashbin-filename xmlns="http://nextcloud.org/ns"/></prop></propfind>"""
                 .getBytes(UTF_8)));
         requireAll(recipient.call("PROPFIND", "/remote.php/webdav/", null));
-        assertThat(concurrently(24, number -> recipient.with("Depth", "0").status("PROPFIND", "/remote.php/webdav/")))
-                .isSubsetOf(207, 429);
+        assertThat(concurrently(12, number -> recipient.status("GET",
+                "/ocs/v2.php/search/providers/files/search?term=z"))).isSubsetOf(200, 429);
     }
 
     @Test

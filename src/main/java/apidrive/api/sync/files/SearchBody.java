@@ -1,6 +1,7 @@
 package apidrive.api.sync.files;
 
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.IOException;
 import java.time.OffsetDateTime;
@@ -29,6 +30,8 @@ import org.w3c.dom.Element;
  * because an app would take an empty result for the truth.
  */
 final class SearchBody {
+    /** The apps send up to ten. Each connection to the database keeps the plans of many searches. */
+    private static final int MAX_COMPARISONS = 20;
     private static final String FOLDER_TYPE = "httpd/unix-directory";
     private static final String OFFSET = "{https://github.com/icewind1991/SearchDAV/ns}firstresult";
     private static final Pattern SCOPE = Pattern.compile("/?files/([^/]+)/?(.*)", Pattern.DOTALL);
@@ -69,6 +72,9 @@ final class SearchBody {
     }
 
     Condition condition() {
+        if (search.getElementsByTagNameNS("DAV:", "literal").getLength() > MAX_COMPARISONS) {
+            throw TOO_LARGE.because("a search has at most " + MAX_COMPARISONS + " comparisons");
+        }
         return Xml.child(search, "where").map(where -> condition(only(where))).orElse(Condition.ANY);
     }
 

@@ -17,6 +17,7 @@ import apidrive.directory.sync.PersonalTree;
 import apidrive.directory.sync.TreeEntry;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
+import apidrive.http.route.Route;
 
 /** Finds names for the search field of the apps, which asks each "provider" of the server. Files are the only one. */
 public record SearchField(Database database, Search search) implements SyncRoutes {
@@ -42,9 +43,9 @@ public record SearchField(Database database, Search search) implements SyncRoute
         Map<String, String> query = FileUrl.query(call.http());
         long cursor = SearchBody.count(query.getOrDefault("cursor", "0"));
         long limit = Math.min(MAX_LIMIT, SearchBody.count(query.getOrDefault("limit", "" + MAX_LIMIT)));
-        List<Long> ids = search.find(new TreeQuery(tree.places(""),
+        List<Long> ids = search.find(new TreeQuery(tree.tops(""),
                 Condition.nameContains(query.getOrDefault("term", "")),
-                List.of(new TreeQuery.Order(Condition.Field.MODIFIED, true)), cursor, limit), tree.caller());
+                List.of(new TreeQuery.Order(Condition.Field.MODIFIED, true)), cursor, limit));
         List<Document> entries = new ArrayList<>();
         tree.forEachById(ids, entry -> entries.add(describe(entry, call)));
         return Ocs.ok(new Document().with("name", NAME).with("isPaginated", true).with("entries", entries)

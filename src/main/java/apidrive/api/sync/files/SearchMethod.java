@@ -21,8 +21,8 @@ public record SearchMethod(Search search, Listings listings) {
         boolean isPage = "true".equals(request.http().getHeader(PAGINATE));
         long skipped = isPage ? header(request, "-Offset").orElse(0L) : 0;
         long count = isPage ? header(request, "-Count").orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
-        List<Long> ids = search.find(new TreeQuery(tree.places(body.scope()), body.condition(), body.order(),
-                body.offset() + skipped, Math.max(0, Math.min(count, body.limit() - skipped))), tree.caller());
+        List<Long> ids = search.find(new TreeQuery(tree.tops(body.scope()), body.condition(), body.order(),
+                body.offset() + skipped, Math.max(0, Math.min(count, body.limit() - skipped))));
         Answer answer = listings.answer(request, wanted, visitor -> tree.forEachById(ids, visitor));
         return isPage ? answer.with(PAGINATE, "true") : answer;
     }
