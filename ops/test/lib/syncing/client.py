@@ -9,6 +9,7 @@ import subprocess
 
 CHUNK_BYTES = 300_000  # of an upload, by default
 SYNC_SECONDS = 300
+FOLDER_TYPE = 2  # in the client's database
 CONFLICT = "(conflicted copy"
 # The client finds changes by size and time in whole seconds, so each write gets a time of its own.
 TIMES = itertools.count(1_600_000_000, 10)
@@ -57,6 +58,9 @@ class Client:
             # The client would wait 25 seconds before it tries a failed file again.
             with contextlib.closing(sqlite3.connect(journal)) as database, database:
                 database.execute("DELETE FROM blacklist")
+                if status.returncode:
+                    # nextcloudcmd 3.7 stores the new tag of a folder before it has moved a file out of it.
+                    database.execute("UPDATE metadata SET md5 = '_invalid_' WHERE type = ?", (FOLDER_TYPE,))
         return status.returncode == 0
 
     def sync(self):
