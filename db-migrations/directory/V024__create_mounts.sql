@@ -26,7 +26,8 @@ BEGIN
                  WHERE (space, entry, subject) = (share.space, share.entry, share.subject))
          GROUP BY space, entry),
     shown AS (
-        SELECT 'share' AS kind, space, entry FROM (SELECT * FROM received ORDER BY since, entry OFFSET 0) AS share
+        SELECT 'share' AS kind, space, entry
+          FROM (SELECT * FROM received ORDER BY since, entry LIMIT most_shares) AS share
          WHERE (WITH RECURSIVE up (entry, parent, key) AS (
                     SELECT entry, parent, key FROM directory.entry WHERE space = share.space AND entry = share.entry
                      UNION ALL
@@ -36,8 +37,7 @@ BEGIN
                 SELECT bool_or(parent IS NULL AND key = '/')
                        AND NOT bool_or(entry <> share.entry
                                        AND (share.space, entry) IN (SELECT space, entry FROM received))
-                  FROM up)
-         LIMIT most_shares)
+                  FROM up))
     -- No app shows more of a name. Its end has the extension, or the slash of a folder.
     SELECT kind, found.name::text, mount.entry,
            CASE WHEN length(top.key) > 300 THEN left(top.key, 260) || right(top.key, 40) ELSE top.key END::text,

@@ -52,16 +52,16 @@ async function editHistory(space, reload) {
 function unfinished(uploads, reload) {
   return el('section', { class: 'part' }, el('div', { class: 'head' },
     el('div', {}, el('h2', {}, 'Unfinished uploads'),
-      el('p', {}, 'An S3 program started these uploads. Each is deleted after a day without progress.'))),
+      el('p', {}, 'A sync app or an S3 program started these. Each is deleted after a day without progress.'))),
   el('ul', { class: 'rows' }, uploads.map((upload) => uploadRow(upload, reload))));
 }
 
-function uploadRow({ Id, Path, Size, CreatedAt }, reload) {
+function uploadRow({ Id, Space, Path, Size, CreatedAt }, reload) {
   const discard = () => confirmAction('Discard this upload?',
     `This frees ${bytes(Size)}. If a program is still sending ${Path}, it has to start again.`, 'Discard upload',
     () => send('DELETE', `${UPLOADS}/${Id}`).then(reload));
-  return row({ tile: iconTile('upload'), name: Path, about: `${bytes(Size)} so far · started ${date(CreatedAt)}` },
-    button('Discard', discard, '', Path));
+  const about = `in ${Space} · ${bytes(Size)} so far · started ${date(CreatedAt)}`;
+  return row({ tile: iconTile('upload'), name: Path, about }, button('Discard', discard, '', Path));
 }
 
 const titleOf = (space) => (space.IsGroup ? space.Name : 'My files');

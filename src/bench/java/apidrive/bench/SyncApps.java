@@ -33,9 +33,11 @@ record SyncApps(Testbed testbed) implements Section {
     private static final String DATABASE = "bench_sync";
     private static final int APPS = 1_000;
     private static final int GROUP_SIZE = 10;
-    private static final int WARM_UP_POLLS = 15_000;
+    private static final int WARM_UP_POLLS = 30_000;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
-    private static final int INTERVALS = 4;
+    private static final int INTERVALS = 3;
+    private static final int MAX_FOLD_SECONDS = 300;
+    private static final String UNCOUNTED = "SELECT count(*) FROM directory.changed_entry";
     private static final double TARGET_CORES = 0.1;
     private static final String FILES = "/remote.php/dav/files/";
     private static final String USER = "/ocs/v1.php/cloud/user?format=json";
@@ -70,11 +72,14 @@ record SyncApps(Testbed testbed) implements Section {
 
     private Markdown measureChange(SpaceClient ada) throws Exception {
         testbed.databases().execute(DATABASE, ENTRIES, ManyKeys.CONTENTS, ManyKeys.VERSIONS, "VACUUM ANALYZE");
+        for (int second = 0; second < MAX_FOLD_SECONDS && testbed.databases().number(DATABASE, UNCOUNTED) > 0;
+                second++) {
+            TimeUnit.SECONDS.sleep(1);
+        }
         Markdown table = new Markdown("100,000 files in 1,011 folders", "listings", "s");
         Map<String, String> tags = new HashMap<>();
         try (HttpConnection connection = new HttpConnection(ada.node().port())) {
             addSync(table, "the first sync", ada, connection, tags);
-            addSync(table, "the next, once the sizes of the folders are counted", ada, connection, tags);
             addSync(table, "no change", ada, connection, tags);
             connection.exchange(ada.request("PUT", FILES + "ada/5/50/50.txt", ada.basic(), "text/plain", ONLY_TAG));
             addSync(table, "one file has changed, two folders down", ada, connection, tags);

@@ -152,7 +152,7 @@ final class AccessModule implements AutoCloseable {
                         new CredentialLimits(database), clock),
                 new DeviceResource(authenticator, devices(database)),
                 new ReviewResource(authenticator, reviews, shares),
-                new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
+                new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, search),

@@ -1,8 +1,13 @@
 package apidrive.api.accounts;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Identity;
+import apidrive.directory.Spaces;
+import apidrive.directory.right.Caller;
+import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
@@ -16,35 +21,37 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
 
-/** The unfinished multipart uploads of S3 and of sync apps in the caller's own space. */
+/** The unfinished multipart uploads of S3 and of sync apps in the spaces of the caller and its groups. */
 @Path("/api/drive/account/uploads")
 @Produces(Format.JSON_TYPE)
 public final class UnfinishedUploadResource {
     private final Authenticator authenticator;
     private final Multiparts uploads;
+    private final Spaces spaces;
 
-    public UnfinishedUploadResource(Authenticator authenticator, Multiparts uploads) {
+    public UnfinishedUploadResource(Authenticator authenticator, Multiparts uploads, Spaces spaces) {
         this.authenticator = authenticator;
         this.uploads = uploads;
+        this.spaces = spaces;
     }
 
     @GET
     public StreamingOutput list(@Context HttpServletRequest request) {
-        return DocumentWriter.stream(uploads.unfinished(space(request), authenticator.requireCaller(request))
-                .map(one -> new Document().with("Id", one.id().toString()).with("Path", one.path())
-                        .with("Size", one.size()).with("CreatedAt", one.createdAt()).with("EndsAt", one.endsAt())),
-                request);
+        Caller caller = authenticator.requireCaller(request);
+        Stream<Multipart.Summary> all = spaces(request).stream().map(space -> uploads.unfinished(space, caller))
+                .reduce(Stream.empty(), Stream::concat);  // unlike flatMap, keeps only one page in memory
+        return DocumentWriter.stream(all.map(one -> new Document().with("Id", one.id().toString())
+                .with("Space", one.key().space()).with("Path", one.path()).with("Size", one.size())
+                .with("CreatedAt", one.createdAt()).with("EndsAt", one.endsAt())), request);
     }
 
     @DELETE
     @Path("{id}")
     public void cancel(@PathParam("id") String id, @Context HttpServletRequest request) {
-        uploads.abort(space(request), Fields.id(id), authenticator.requireCaller(request));
+        uploads.abortInAny(spaces(request), Fields.id(id), authenticator.requireCaller(request));
     }
 
-    private String space(HttpServletRequest request) {
-        Identity identity = authenticator.require(request);
-        identity.requireAccount();
-        return identity.name();
+    private List<String> spaces(HttpServletRequest request) {
+        return spaces.of(authenticator.require(request).requireAccount());
     }
 }

@@ -83,13 +83,17 @@ public final class Xml {
 
     /** Returns the body's root element; empty if there is no body. Throws MALFORMED and TOO_LARGE. */
     public Optional<Element> read(HttpServletRequest http, String root) throws IOException {
-        return read(http, DavConstants.NAMESPACE.getURI(), root);
+        return read(body(http), DavConstants.NAMESPACE.getURI(), root);
     }
 
-    /** Returns the body's root element, which has this namespace; empty if there is no body. */
-    public Optional<Element> read(HttpServletRequest http, String namespace, String root) throws IOException {
+    /** Returns the bytes of the body, not yet parsed. Throws MALFORMED and TOO_LARGE. */
+    public static byte[] body(HttpServletRequest http) throws IOException {
         UploadRequest.requireUnencoded(http);
-        byte[] bytes = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_BYTES);
+        return Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_BYTES);
+    }
+
+    /** Returns the root element of a {@link #body}; empty if that is empty. Throws MALFORMED and TOO_LARGE. */
+    public Optional<Element> read(byte[] bytes, String namespace, String root) {
         if (bytes.length == 0) {
             return Optional.empty();
         }

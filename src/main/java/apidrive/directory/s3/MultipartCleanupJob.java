@@ -25,11 +25,21 @@ public final class MultipartCleanupJob implements Job {
             SELECT upload FROM directory.multipart_upload WHERE ends_at <= ? AND space = ?
              ORDER BY ends_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
 
+    /** Only the credential that began the upload of a sync app can continue it. */
+    private static final String END_ORPHANS = """
+            UPDATE directory.multipart_upload AS upload SET ends_at = ?
+             WHERE bucket = '' AND ends_at > ? AND credential IS NOT NULL
+               AND NOT EXISTS (SELECT FROM directory.credential AS owner
+                                WHERE id = upload.credential AND NOT is_suspended
+                                  AND (owner.ends_at IS NULL OR owner.ends_at > now()))""";
+
+    private final Database database;
     private final CleanupTurns turns;
     private final Duration restoreWindow;
 
     /** {@code restoreWindow} must be the same as for {@link apidrive.directory.Directory}. */
     public MultipartCleanupJob(Database database, Duration restoreWindow) {
+        this.database = database;
         this.turns = new CleanupTurns(database, TURNS, this::deleteOne);
         this.restoreWindow = restoreWindow;
     }
@@ -41,12 +51,12 @@ public final class MultipartCleanupJob implements Job {
 
     @Override
     public String description() {
-        return "Deletes multipart uploads that have not received a part for a day";
+        return "Deletes multipart uploads that have had no new part for a day, or whose app was disconnected";
     }
 
     @Override
     public Duration step(Instant now) {
-        return turns.runNext(now) ? PAUSE : IDLE;
+        return turns.runNext(now) || database.update(END_ORPHANS, now, now) > 0 ? PAUSE : IDLE;
     }
 
     private Quota.Growth deleteOne(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {

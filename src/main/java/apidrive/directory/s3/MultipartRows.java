@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -70,6 +71,9 @@ public final class MultipartRows {
     private static final String OF_SPACE = """
             SELECT space, upload, ends_at FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE name = ?""";
+    private static final String SPACE_OF = """
+            SELECT name FROM directory.space JOIN directory.multipart_upload USING (space)
+             WHERE name = ANY (?) AND upload = ?""";
     private static final String DELETE = "DELETE FROM directory.multipart_upload WHERE space = ? AND upload = ?";
 
     private MultipartRows() {
@@ -94,6 +98,12 @@ public final class MultipartRows {
         UUID credential = caller.credential().orElse(null);
         return Sql.first(connection, FIND, row -> upload(row, space, id), credential, space, id, now,
                 seesOnlyOwn(caller), credential).orElseThrow(Multipart::notFound);
+    }
+
+    /** Returns the one of these spaces that has an upload. Throws UPLOAD_NOT_FOUND. */
+    static String spaceOf(Connection connection, List<String> spaces, UUID id) throws SQLException {
+        return Sql.first(connection, SPACE_OF, row -> row.getString(1),
+                connection.createArrayOf("text", spaces.toArray()), id).orElseThrow(Multipart::notFound);
     }
 
     /** Locks an upload until the transaction ends, and postpones its expiry. Throws UPLOAD_NOT_FOUND. */

@@ -160,6 +160,11 @@ public final class Multiparts {
         });
     }
 
+    /** Deletes an unfinished upload in whichever of these spaces has it. */
+    public void abortInAny(List<String> spaces, UUID id, Caller caller) {
+        abort(database.autocommit(connection -> MultipartRows.spaceOf(connection, spaces, id)), id, caller);
+    }
+
     private Multipart get(Connection connection, ObjectKey key, UUID id, Caller caller) throws SQLException {
         int space = requireSpace(connection, key.space(), caller);
         Multipart upload = MultipartRows.get(connection, space, id, caller, directory.now());

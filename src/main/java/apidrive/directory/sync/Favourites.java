@@ -49,15 +49,18 @@ public final class Favourites {
     public void set(FilePath path, Caller caller, boolean isFavourite) {
         caller.limit().requireNone();
         UUID account = caller.account().orElseThrow();
+        List<Long> before = ids(caller);
+        Set<Long> lost = !isFavourite || before.size() < MAX_COUNT ? Set.of()
+                : database.inSnapshot(connection -> lost(connection, before, caller));  // slow, so without the lock
         database.run(connection -> {
-            Sql.rows(connection, LOCK, row -> row, account);
             long entry = PathLookup.require(connection, path, caller).last();
+            Sql.rows(connection, LOCK, row -> row, account);
             List<Long> present = Sql.rows(connection, ALL, row -> row.getLong(1), account);
             if (!isFavourite) {
                 remove(connection, account, List.of(entry));
             } else if (!present.contains(entry)) {
                 boolean isFull = present.size() >= MAX_COUNT;
-                if (isFull && remove(connection, account, lost(connection, present, caller)) == 0) {
+                if (isFull && remove(connection, account, lost) == 0) {
                     throw QUOTA_EXCEEDED.because("an account has at most " + MAX_COUNT + " favourites");
                 }
                 Sql.run(connection, ADD, account, entry);

@@ -11,15 +11,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.common.sql.Database;
@@ -37,6 +35,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
 import apidrive.directory.move.SharedContents;
 import apidrive.directory.right.Caller;
@@ -64,7 +63,8 @@ public record SyncUploads(Directory directory, Database database) {
              ORDER BY created_at DESC LIMIT 1""";
     private static final String LOCK =
             "SELECT FROM directory.multipart_upload WHERE space = ? AND upload = ? FOR UPDATE";
-    private static final String NAMES = "SELECT name, number FROM directory.part WHERE space = ? AND upload = ?";
+    private static final String NAMES =
+            "SELECT name, number, size FROM directory.part WHERE space = ? AND upload = ?";
     /** The number of the part with a name, or else a free one. */
     private static final String NUMBER = """
             SELECT COALESCE(min(number) FILTER (WHERE name = ?), max(number) + 1, 1) FROM directory.part
@@ -74,14 +74,8 @@ public record SyncUploads(Directory directory, Database database) {
             WITH moved AS (UPDATE directory.part SET space = ? WHERE space = ? AND upload = ? RETURNING size)
             SELECT count(*), COALESCE(sum(size), 0) FROM moved""";
 
-    /** An upload, and its parts by their names, in the order in which they are joined. */
-    public record Stored(Multipart upload, SortedMap<String, Multipart.Part> parts) {
-        /** The upload with its parts, numbered from 1. */
-        public Multiparts.WithParts numbered() {
-            List<Multipart.Part> all = List.copyOf(parts.values());
-            return new Multiparts.WithParts(upload,
-                    IntStream.range(0, all.size()).mapToObj(index -> all.get(index).withNumber(index + 1)).toList());
-        }
+    /** A part as an app sees it. */
+    public record NamedPart(String name, int number, long size) {
     }
 
     /**
@@ -105,15 +99,19 @@ public record SyncUploads(Directory directory, Database database) {
                 .orElseThrow(Multipart::notFound);
     }
 
-    public Stored withParts(Multipart upload) {
+    /** Returns the parts in the order in which they are joined. */
+    public List<NamedPart> list(Multipart upload) {
+        return database.autocommit(connection -> list(connection, upload));
+    }
+
+    /** Returns the upload with its parts in the order in which they are joined, numbered from 1. */
+    public Multiparts.WithParts withParts(Multipart upload) {
         return database.inSnapshot(connection -> {
-            Map<Integer, String> names = new HashMap<>();
-            Sql.each(connection, NAMES, row -> names.put(row.getInt(2), row.getString(1)), upload.space(),
-                    upload.id());
-            SortedMap<String, Multipart.Part> parts = new TreeMap<>(PART_ORDER);
-            PartRows.ofUpload(connection, upload, 0, Multipart.MAX_PARTS)
-                    .forEach(part -> parts.put(names.get(part.number()), part));
-            return new Stored(upload, parts);
+            Map<Integer, Multipart.Part> byNumber = PartRows.ofUpload(connection, upload, 0, Multipart.MAX_PARTS)
+                    .stream().collect(Collectors.toMap(Multipart.Part::number, Function.identity()));
+            List<NamedPart> named = list(connection, upload);
+            return new Multiparts.WithParts(upload, IntStream.range(0, named.size())
+                    .mapToObj(index -> byNumber.get(named.get(index).number()).withNumber(index + 1)).toList());
         });
     }
 
@@ -200,6 +198,12 @@ public record SyncUploads(Directory directory, Database database) {
         });
     }
 
+    private static List<NamedPart> list(Connection connection, Multipart upload) throws SQLException {
+        return Sql.rows(connection, NAMES, row -> new NamedPart(row.getString(1), row.getInt(2), row.getLong(3)),
+                upload.space(), upload.id()).stream().sorted(Comparator.comparing(NamedPart::name, PART_ORDER))
+                .toList();
+    }
+
     private Optional<Multipart> find(Connection connection, UUID id, Caller caller) throws SQLException {
         Instant now = directory.now();
         Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), id, now);
@@ -215,7 +219,8 @@ public record SyncUploads(Directory directory, Database database) {
     private static void insert(Change change, UUID id, FilePath file, int space) throws SQLException {
         Sql.rows(change.connection(), LOCK, row -> row, space, id);
         delete(change, space, id);
-        MultipartRows.requireFewEnough(change.connection(), space, file.space().equals(change.caller().name()));
+        MultipartRows.requireFewEnough(change.connection(), space,
+                History.isOwner(change.connection(), file.space(), change.caller()));
         MultipartRows.insert(change, new Multipart(space, id, new ObjectKey(file.space(), "", file.toString()),
                 change.now(), NO_SETTINGS, Optional.empty()));
     }

@@ -48,7 +48,7 @@ class RequestCostTest {
             WebDAV GET          |    4 |          1 |           1 |       0 |           1
             WebDAV PROPFIND 0   |    4 |          1 |           1 |       0 |           0
             WebDAV PROPFIND 1   |   16 |          5 |           6 |       0 |           0
-            sync poll           |    4 |          2 |           2 |       0 |           0
+            sync poll           |    4 |          3 |           3 |       0 |           0
             sync user           |    4 |          2 |           2 |       0 |           0
             native GET          |    4 |          1 |           1 |       0 |           1
             native GET, session |    4 |          2 |           2 |       0 |           1

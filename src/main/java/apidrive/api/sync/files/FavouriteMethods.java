@@ -40,7 +40,7 @@ public record FavouriteMethods(Favourites favourites, Listings listings) {
 
     /** Answers the REPORT {@code oc:filter-files} with the favourites below a folder. */
     Answer report(TreeRequest request, String path) throws IOException {
-        Element body = new Xml().read(request.http(), NAMESPACE, "filter-files")
+        Element body = new Xml().read(Xml.body(request.http()), NAMESPACE, "filter-files")
                 .orElseThrow(() -> MALFORMED.because("a report needs a body"));
         List<Element> rules = Xml.children(body).stream().filter(part -> !Xml.is(part, "prop"))
                 .flatMap(part -> Xml.children(part).stream()).toList();

@@ -40,7 +40,6 @@ import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.FileUrl;
-import apidrive.http.HttpDate;
 import apidrive.http.KnownParameters;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
@@ -133,16 +132,15 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
     private Answer list(TreeRequest request, String name) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         Multipart upload = uploads.get(name, request.tree().caller());
-        Map<String, Multipart.Part> parts =
-                Multistatus.wantsChildren(request.http()) ? uploads.withParts(upload).parts() : Map.of();
+        List<SyncUploads.NamedPart> parts =
+                Multistatus.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
         String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
                 + FileUrl.encoded(name) + "/";
         return Multistatus.answer(request.http(), output -> {
             output.add(wanted.folder(href));
-            for (Map.Entry<String, Multipart.Part> part : parts.entrySet()) {
-                Map<String, Object> values = Map.of("d:resourcetype", "", "d:getcontentlength", part.getValue().size(),
-                        "d:getlastmodified", HttpDate.of(part.getValue().storedAt()));
-                output.add(wanted.response(href + part.getKey(), key -> Optional.ofNullable(values.get(key))));
+            for (SyncUploads.NamedPart part : parts) {
+                Map<String, Object> values = Map.of("d:resourcetype", "", "d:getcontentlength", part.size());
+                output.add(wanted.response(href + part.name(), key -> Optional.ofNullable(values.get(key))));
             }
         });
     }
@@ -158,7 +156,7 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
                 }
                 ofHeaders.require(current);
             };
-            Multiparts.WithParts sent = uploads.withParts(upload).numbered();
+            Multiparts.WithParts sent = uploads.withParts(upload);
             file.drive().requireWritable(file.path(), sent.size(), condition);
             Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());
             Multiparts.WithParts chosen =

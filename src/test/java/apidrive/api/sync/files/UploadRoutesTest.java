@@ -3,11 +3,15 @@ package apidrive.api.sync.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
+import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.http.FileUrl;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
@@ -131,6 +135,24 @@ class UploadRoutesTest {
 
         finish(ada, "taken", "Overwrite", "F").is(412);
         finish(ada, "free", "Overwrite", "F").is(201);
+    }
+
+    @Test
+    void a_member_discards_the_upload_of_a_group_and_a_revoked_app_keeps_none() {
+        SyncApp bob = SyncApp.invite(admin, "bob");
+        String team = "team-" + ada.name();
+        String list = "/api/drive/account/uploads";
+        admin.ok("POST", "/api/admin/accounts", "Name", team, "IsGroup", true);
+        Stream.of(ada, bob).forEach(one -> admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + one.name()));
+        String[] intoGroup = {"Destination", ada.base() + FileUrl.encoded(team + " (group)/file")};
+
+        begin(ada, intoGroup).write("1", "abc");
+        bob.browser().delete(list + "/" + bob.browser().get(list).documents().get(0).text("Id").orElseThrow()).is(204);
+        begin(ada, intoGroup).write("1", "abc");
+        ada.client().delete("/ocs/v2.php/core/apppassword").is(200);
+        new MultipartCleanupJob(new Database(node.directory().runner()), Duration.ofDays(1)).step(node.now());
+
+        assertThat(bob.browser().get(list).documents()).isEmpty();
     }
 
     @Test
