@@ -1,6 +1,5 @@
 package apidrive.directory.sync;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
@@ -200,7 +199,7 @@ public final class PersonalTree {
         return resources.quota(space, caller);
     }
 
-    /** Throws BUSY if a share has ended meanwhile. It may only have moved, and an app would delete it. */
+    /** Leaves out a share that has ended meanwhile. A failure would let any account stop the sync of another. */
     private void forEachMount(Visitor visitor) throws IOException {
         Map<TreeQuery.Top, String> waiting = new HashMap<>();
         mountsByName().forEach((name, mount) -> waiting.put(new TreeQuery.Top(mount.space(), mount.entry()), name));
@@ -212,7 +211,7 @@ public final class PersonalTree {
             }
         });
         if (!waiting.isEmpty()) {
-            throw BUSY.because("your shares have changed during this listing; ask again");
+            mounts = new Mounts(database, caller);  // throws if it is the caller's own access that has ended
         }
     }
 

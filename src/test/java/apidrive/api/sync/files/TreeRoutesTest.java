@@ -8,16 +8,23 @@ import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.right.Caller;
+import apidrive.directory.sync.PersonalTree;
+import apidrive.directory.sync.TreeEntry;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
@@ -220,6 +227,22 @@ class TreeRoutesTest {
         } catch (UncheckedIOException e) {
             assertThat(ada.property("own", TAG)).as("only that connection was closed").isNotEmpty();
         }
+    }
+
+    @Test
+    void a_share_that_ends_during_a_listing_is_left_out() throws IOException {
+        write(ada, "shared/file");
+        share("shared/", "read");
+        Database database = new Database(node.directory().runner());
+        PersonalTree tree = new PersonalTree(database, new Caller(bob.name(), "127.0.0.1/32", false,
+                Optional.of(new Accounts(database).get(bob.name()).id()), Optional.empty(), List.of()));
+        TreeEntry top = tree.get("");
+        List<String> paths = new ArrayList<>();
+
+        ada.files().delete("shared").is(204);
+        tree.forEachChild(top, child -> paths.add(child.path()));
+
+        assertThat(paths).containsExactly(teamFolder);
     }
 
     @Test
