@@ -43,7 +43,13 @@ public record Mount(Kind kind, String space, long entry, String key, boolean isW
         if (isWholeSpace) {
             return (kind == Kind.GROUP ? space : "All files") + mark;
         }
-        return isFolder() ? FileName.withEnd(key.substring(0, key.length() - 1), mark, MAX_NAME_BYTES)
-                : FileName.marked(key, mark, MAX_NAME_BYTES);
+        String safe = withSafeStart(key);
+        return isFolder() ? FileName.withEnd(safe.substring(0, safe.length() - 1), mark, MAX_NAME_BYTES)
+                : FileName.marked(safe, mark, MAX_NAME_BYTES);
+    }
+
+    /** The desktop app 3.7 drops a byte order mark from the start of a local name, and then fails every sync. */
+    static String withSafeStart(String name) {
+        return name.startsWith("\uFEFF") ? "_" + name : name;
     }
 }

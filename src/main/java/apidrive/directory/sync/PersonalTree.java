@@ -35,8 +35,8 @@ import com.google.common.base.Suppliers;
  * <p>For one request; not thread-safe. Methods throw MALFORMED for an invalid path.
  */
 public final class PersonalTree {
-    /** The name of a folder that has the name of a file beside it, which only S3 allows. */
-    private static final Pattern BESIDE_FILE = Pattern.compile("(.+) \\(folder (\\d{1,18})\\)", Pattern.DOTALL);
+    /** The name of a folder whose own would break a sync, as beside a file of that name, which S3 allows. */
+    private static final Pattern ALIAS = Pattern.compile("(.+) \\(folder (\\d{1,18})\\)", Pattern.DOTALL);
 
     /** Receives the entries of a listing. */
     @FunctionalInterface
@@ -172,6 +172,7 @@ public final class PersonalTree {
                 visitor.visit(entry.get());
             }
         });
+        requireAccess();
     }
 
     /** Returns where a search below a path of the tree begins. Throws FILE_NOT_FOUND and FORBIDDEN. */
@@ -211,8 +212,13 @@ public final class PersonalTree {
             }
         });
         if (!waiting.isEmpty()) {
-            mounts = new Mounts(database, caller);  // throws if it is the caller's own access that has ended
+            requireAccess();
         }
+    }
+
+    /** Throws UNAUTHENTICATED if entries were left out because the caller's own access has ended. */
+    private void requireAccess() {
+        mounts = new Mounts(database, caller);
     }
 
     private Resource wholeTree() {
@@ -244,10 +250,11 @@ public final class PersonalTree {
     private FilePath descend(FilePath folder, String relative) {
         FilePath path = folder;
         for (String key : FilePath.parse(folder.space(), relative).keys()) {
-            Matcher alias = BESIDE_FILE.matcher(key.replace("/", ""));
-            boolean isAlias = alias.matches() && resources.find(path.child(alias.group(1) + "/"), caller)
+            Matcher alias = ALIAS.matcher(key.replace("/", ""));
+            String real = !alias.matches() ? key : alias.group(1).replaceFirst("^_(?=\\uFEFF)", "") + "/";
+            boolean isAlias = alias.matches() && resources.find(path.child(real), caller)
                     .filter(found -> found.id() == Long.parseLong(alias.group(2))).isPresent();
-            path = path.child(isAlias ? alias.group(1) + "/" : key);
+            path = path.child(isAlias ? real : key);
         }
         return path;
     }
@@ -260,7 +267,9 @@ public final class PersonalTree {
     }
 
     private static String keyOf(Resource child) {
-        return child.isBesideFile() ? child.path().name() + " (folder " + child.id() + ")/" : child.path().key();
+        String name = Mount.withSafeStart(child.path().name());
+        boolean needsAlias = child.isBesideFile() || child.path().isFolder() && !name.equals(child.path().name());
+        return needsAlias ? name + " (folder " + child.id() + ")/" : child.path().key();
     }
 
     private static String below(FilePath folder, FilePath path) {

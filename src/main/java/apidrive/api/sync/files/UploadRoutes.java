@@ -156,6 +156,7 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
                 }
                 ofHeaders.require(current);
             };
+            responder.countDownload();  // the list of the parts can take 5 MB, and their bytes may be read
             Multiparts.WithParts sent = uploads.withParts(upload);
             file.drive().requireWritable(file.path(), sent.size(), condition);
             Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());
@@ -179,7 +180,6 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         if (request.http().getHeader(Checksums.HEADER) == null) {
             return Optional.empty();
         }
-        responder.countDownload();
         try (RangeReader parts = joiner.read(sent)) {
             PutBody bytes = new PutBody(request.http(), parts.stream(), length);
             bytes.hasher().add(Digest.begin("SHA-1"));

@@ -246,6 +246,18 @@ class TreeRoutesTest {
     }
 
     @Test
+    void no_folder_begins_with_a_byte_order_mark() {
+        write(ada, "\uFEFFa/\uFEFFb/file");
+        share("\uFEFFa/", "read");
+
+        String top = "_\uFEFFa" + fromAda + "/";
+        String inner = bob.list(top, TAG).keySet().iterator().next();
+
+        assertThat(inner).startsWith("_\uFEFFb (folder ");
+        assertThat(bob.list(top + inner, TAG)).containsOnlyKeys("file");
+    }
+
+    @Test
     void a_move_replaces_nothing_unless_it_says_so() {
         Stream.of("a", "b", "c/file", "d/file").forEach(path -> write(ada, path));
 
