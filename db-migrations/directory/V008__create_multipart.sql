@@ -70,7 +70,7 @@ CREATE TABLE directory.part (
     checksum  jsonb       NOT NULL,
     stored_at timestamptz NOT NULL,
     payer     text,
-    name      text,
+    part_name text,
     CHECK (num_nulls(upload, content) = 1),
     PRIMARY KEY (space, pin),
     UNIQUE (space, upload, number),
@@ -99,4 +99,5 @@ COMMENT ON COLUMN directory.part.checksum IS 'Checksums of the plain bytes, by t
 COMMENT ON COLUMN directory.part.payer IS
     'The account that stored the part, for pending_release if the part never becomes a file';
 COMMENT ON COLUMN directory.part.stored_at IS 'When the bytes were stored';
-COMMENT ON COLUMN directory.part.name IS 'Name that a sync app gave to the part of an unfinished upload; else null';
+COMMENT ON COLUMN directory.part.part_name IS
+    'Name that a sync app gave to the part of an unfinished upload; else null';

@@ -38,7 +38,7 @@ public final class PartRows {
              WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = given.pin)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = given.pin)""";
     private static final String MOVE = """
-            UPDATE directory.part SET upload = NULL, name = NULL, content = ?, number = given.number
+            UPDATE directory.part SET upload = NULL, part_name = NULL, content = ?, number = given.number
               FROM unnest(?::uuid[], ?::integer[]) AS given (pin, number) WHERE space = ? AND part.pin = given.pin""";
     private static final String DELETE_ONE =
             "DELETE FROM directory.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, payer, size";

@@ -64,12 +64,12 @@ public record SyncUploads(Directory directory, Database database) {
     private static final String LOCK =
             "SELECT FROM directory.multipart_upload WHERE space = ? AND upload = ? FOR UPDATE";
     private static final String NAMES =
-            "SELECT name, number, size FROM directory.part WHERE space = ? AND upload = ?";
+            "SELECT part_name, number, size FROM directory.part WHERE space = ? AND upload = ?";
     /** The number of the part with a name, or else a free one. */
     private static final String NUMBER = """
-            SELECT COALESCE(min(number) FILTER (WHERE name = ?), max(number) + 1, 1) FROM directory.part
+            SELECT COALESCE(min(number) FILTER (WHERE part_name = ?), max(number) + 1, 1) FROM directory.part
              WHERE space = ? AND upload = ?""";
-    private static final String SET_NAME = "UPDATE directory.part SET name = ? WHERE space = ? AND pin = ?";
+    private static final String SET_NAME = "UPDATE directory.part SET part_name = ? WHERE space = ? AND pin = ?";
     private static final String MOVE_PARTS = """
             WITH moved AS (UPDATE directory.part SET space = ? WHERE space = ? AND upload = ? RETURNING size)
             SELECT count(*), COALESCE(sum(size), 0) FROM moved""";
