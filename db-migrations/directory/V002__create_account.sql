@@ -35,6 +35,7 @@ COMMENT ON COLUMN directory.account.sponsors IS
 CREATE TABLE directory.membership (
     member   uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,
     group_id uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,
+    role     text NOT NULL DEFAULT 'editor' CHECK (role IN ('viewer', 'editor', 'manager')),
     PRIMARY KEY (member, group_id)
 );
 
@@ -42,8 +43,10 @@ CREATE TABLE directory.membership (
 CREATE INDEX membership_by_group ON directory.membership (group_id);
 
 COMMENT ON TABLE directory.membership IS 'One row per member of a group';
-COMMENT ON COLUMN directory.membership.member IS 'Account of a person, which has all rights of the group';
+COMMENT ON COLUMN directory.membership.member IS 'Account of a person';
 COMMENT ON COLUMN directory.membership.group_id IS 'The group';
+COMMENT ON COLUMN directory.membership.role IS
+    'In the space of the group, a viewer reads, an editor also changes and shares, and a manager also decides';
 
 CREATE TABLE directory.application (
     id            uuid   NOT NULL PRIMARY KEY,

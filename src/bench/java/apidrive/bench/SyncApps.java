@@ -17,13 +17,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
+import com.zaxxer.hikari.HikariDataSource;
+
 import apidrive.common.sql.Database;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import com.zaxxer.hikari.HikariDataSource;
+import apidrive.directory.account.Members;
 
 /**
  * What sync apps cost: the listings after one change in a large tree, and many apps that wait for a change. Each of
@@ -154,7 +156,7 @@ record SyncApps(Testbed testbed) implements Section {
                 }
                 Account person =
                         accounts.create(Accounts.Draft.person("app" + app, Optional.empty(), Optional.empty()), actor);
-                accounts.setMember(group, person.name(), true, actor);
+                new Members(database).add(group, person.name(), actor);
                 String password = database.inTransaction(connection -> Credentials.create(connection,
                         new Credential.Draft(Optional.of(person.id()), Credential.Kind.APP_PASSWORD, "app", false,
                                 Optional.empty()))).text();

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
@@ -34,6 +37,7 @@ import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Devices;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.Members;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.listing.Listing;
@@ -62,8 +66,6 @@ import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
 import apidrive.legacy.cloudstrype.oauth.ClientRoutes;
 import apidrive.legacy.cloudstrype.oauth.ConsentRoutes;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The part of a node that authenticates clients. */
 final class AccessModule implements AutoCloseable {
@@ -158,7 +160,8 @@ final class AccessModule implements AutoCloseable {
                 new SearchResource(authenticator, search),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 policy.resource(),
-                new AccountAdminResource(accounts, passwords, spaces, policy.stored(), config.url()));
+                new AccountAdminResource(accounts, new Members(database), passwords, spaces, policy.stored(),
+                        config.url()));
     }
 
     /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */
@@ -171,7 +174,7 @@ final class AccessModule implements AutoCloseable {
         AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock),
                 config.url());
         AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
-                new AccessTokens(jwts, sessions), new Listing(database), mail);
+                new AccessTokens(jwts, sessions), new Listing(database), mail, new Members(database));
         List<Route> routes = new ArrayList<>(new AuthRoutes(auth).routes());
         routes.addAll(new ApplicationRoutes(applications, credentials).routes());
         routes.addAll(new ConsentRoutes(applications, grants).routes());

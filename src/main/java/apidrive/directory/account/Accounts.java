@@ -61,10 +61,6 @@ public final class Accounts {
             UPDATE directory.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
     private static final String SET_EMAIL = "UPDATE directory.account SET email = ? WHERE account = ?";
     private static final String DELETE = "DELETE FROM directory.account WHERE account = ?";
-    private static final String ADD_MEMBER = """
-            INSERT INTO directory.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
-    private static final String REMOVE_MEMBER = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
-    private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
     private static final String DELETE_LINKS = "DELETE FROM directory.credential WHERE account = ? AND kind = 'link'";
 
     /** A new account or group. Without a display name, people see its name. */
@@ -274,28 +270,9 @@ public final class Accounts {
         });
     }
 
-    /**
-     * Adds a person to a group, or removes one. A former member loses the shares that they created in the group's
-     * space, because these could give them access again, and their stores and settings there are suspended. Throws
-     * NOT_FOUND and MALFORMED.
-     */
-    public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
-        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
-            Account group = find(connection, BY_NAME, groupName);
-            Account member = lockForRevocation(connection, memberName);
-            if (!group.isGroup() || member.isGroup()) {
-                throw MALFORMED.because("only a group has members, and only a person can be a member");
-            }
-            if (Sql.run(connection, isMember ? ADD_MEMBER : REMOVE_MEMBER, member.id(), group.id()) == 0) {
-                return;
-            }
-            Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
-            Origins.update(connection, new Origins.Target(OriginKind.MEMBER, member.id(), space), isMember, actor);
-            Shares.deleteUnauthorized(connection, member.id());
-            Suspension.ofLostRights(connection, member.id());
-            Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
-                    group.name() + " " + member.name());
-        });
+    /** Returns an account or group in the caller's transaction. Throws NOT_FOUND. */
+    public static Account get(Connection connection, String name) throws SQLException {
+        return find(connection, BY_NAME, name);
     }
 
     /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */

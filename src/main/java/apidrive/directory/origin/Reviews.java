@@ -19,6 +19,7 @@ import apidrive.directory.account.AccountKeys;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Members;
 import apidrive.directory.share.Shares;
 
 /**
@@ -132,7 +133,7 @@ public final class Reviews {
         String name = item.name().orElseThrow();
         switch (item.kind()) {
             case ENCRYPTION_KEY -> new AccountKeys(database).delete(item.target(), actor);
-            case MEMBER -> accounts.setMember(item.space().orElseThrow(), name, false, actor);
+            case MEMBER -> new Members(database).remove(item.space().orElseThrow(), name, actor);
             default -> accounts.distrust(name, item.kind() == OriginKind.ACCOUNT, actor);
         }
     }

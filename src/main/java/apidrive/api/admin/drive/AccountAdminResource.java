@@ -6,19 +6,6 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.api.files.FileDocuments;
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.directory.Spaces;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Passwords;
-import apidrive.directory.policy.DirectoryPolicy;
-import apidrive.http.DocumentWriter;
-import apidrive.http.Fields;
-import apidrive.http.auth.AccessFilter;
-import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -32,20 +19,37 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
 
+import apidrive.api.files.FileDocuments;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.Spaces;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Members;
+import apidrive.directory.account.Passwords;
+import apidrive.directory.policy.DirectoryPolicy;
+import apidrive.http.DocumentWriter;
+import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
+import apidrive.http.auth.AdministratorAnswer;
+
 /** Accounts, groups, and the quotas of spaces. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 public final class AccountAdminResource {
     private final Accounts accounts;
+    private final Members members;
     private final Passwords passwords;
     private final Spaces spaces;
     private final DirectoryPolicy policy;
     private final URI url;
 
     /** Invitations and reset links begin with {@code url}. */
-    public AccountAdminResource(Accounts accounts, Passwords passwords, Spaces spaces, DirectoryPolicy policy,
-            URI url) {
+    public AccountAdminResource(Accounts accounts, Members members, Passwords passwords, Spaces spaces,
+            DirectoryPolicy policy, URI url) {
         this.accounts = accounts;
+        this.members = members;
         this.passwords = passwords;
         this.spaces = spaces;
         this.policy = policy;
@@ -107,14 +111,14 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/members/{member}")
     public void addMember(@PathParam("name") String group, @PathParam("member") String member,
             @Context HttpServletRequest request) {
-        accounts.setMember(group, member, true, AccessFilter.actor(request));
+        members.add(group, member, AccessFilter.actor(request));
     }
 
     @DELETE
     @Path("accounts/{name}/members/{member}")
     public void removeMember(@PathParam("name") String group, @PathParam("member") String member,
             @Context HttpServletRequest request) {
-        accounts.setMember(group, member, false, AccessFilter.actor(request));
+        members.remove(group, member, AccessFilter.actor(request));
     }
 
     @GET

@@ -9,7 +9,8 @@ import apidrive.legacy.cloudstrype.Route;
 public record AuthRoutes(AuthParts parts) {
     public List<Route> routes() {
         return Stream.of(new TokenRoutes(parts).routes(), new UserRoutes(parts).routes(),
-                        new GroupRoutes(parts.accounts()).routes(), new RestAuthRoutes(parts).routes())
+                        new GroupRoutes(parts.accounts(), parts.members()).routes(),
+                        new RestAuthRoutes(parts).routes())
                 .flatMap(List::stream).toList();
     }
 }

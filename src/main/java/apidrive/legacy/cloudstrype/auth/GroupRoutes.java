@@ -6,17 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
+import jakarta.servlet.http.HttpServletResponse;
+
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Members;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
-import jakarta.servlet.http.HttpServletResponse;
 
 /** Administrators manage groups; other people see the groups that they belong to. */
-record GroupRoutes(Accounts accounts) {
+record GroupRoutes(Accounts accounts, Members members) {
     private static final String ALL = "/api/auth/groups?";
     private static final String ONE = ALL + "/([^/]+)";
     private static final String MEMBER = ONE + "/(?:user|member)s?/([^/]+)";
@@ -53,7 +55,11 @@ record GroupRoutes(Accounts accounts) {
         Users.requireAdministrator(call);
         Account user = Users.find(accounts, call.group(2))
                 .orElseThrow(() -> NOT_FOUND.because("there is no such user"));
-        accounts.setMember(group(call).name(), user.name(), isMember, call.actor());
+        if (isMember) {
+            members.add(group(call).name(), user.name(), call.actor());
+        } else {
+            members.remove(group(call).name(), user.name(), call.actor());
+        }
         return Answer.of(HttpServletResponse.SC_NO_CONTENT);
     }
 

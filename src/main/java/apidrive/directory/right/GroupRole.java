@@ -1,0 +1,27 @@
+package apidrive.directory.right;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/** What a member may do in the space of a group. Each role includes those before it. */
+public enum GroupRole {
+    /** Sees and reads the files, their versions and the trash. */
+    VIEWER,
+    /** Also adds, changes, deletes, restores and shares. All of that can be undone. */
+    EDITOR,
+    /** Also decides about members, settings, storage and keys, and removes history. */
+    MANAGER;
+
+    /** The name in the API and the database. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads {@link #text()}. Throws MALFORMED. */
+    public static GroupRole parse(String text) {
+        return Arrays.stream(values()).filter(role -> role.text().equals(text)).findFirst()
+                .orElseThrow(() -> MALFORMED.because("the roles are viewer, editor and manager"));
+    }
+}
