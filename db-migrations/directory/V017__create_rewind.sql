@@ -55,7 +55,8 @@ CREATE TABLE directory.rewind (
     account    uuid,
     steps      integer     NOT NULL DEFAULT 0,
     done       integer     NOT NULL DEFAULT 0,
-    skipped    integer     NOT NULL DEFAULT 0
+    skipped    integer     NOT NULL DEFAULT 0,
+    batch_size integer     NOT NULL DEFAULT 1000
 );
 
 COMMENT ON TABLE directory.rewind IS 'One row per space that has been rewound: its running or last rewind';
@@ -71,6 +72,8 @@ COMMENT ON COLUMN directory.rewind.account IS 'Account that began it, the author
 COMMENT ON COLUMN directory.rewind.steps IS 'Number of its steps';
 COMMENT ON COLUMN directory.rewind.done IS 'Number of the last step that has run; equals steps at the end';
 COMMENT ON COLUMN directory.rewind.skipped IS 'Steps that other changes have made impossible since the rewind began';
+COMMENT ON COLUMN directory.rewind.batch_size IS
+    'Steps in the next transaction; fewer after a timeout. 0: the next step has timed out alone, and is skipped';
 
 -- No foreign key leads to `rewind`: checking it would take a tenth of the time of planning.
 CREATE TABLE directory.rewind_step (

@@ -23,15 +23,21 @@ public final class TimeLimit {
 
     /**
      * Runs work on this thread. After {@code limit}, each further statement through {@link Sql} fails like one that
-     * has timed out, with {@link SqlFailure#QUERY_CANCELED}. A running statement is not cancelled. Calls must
-     * not be nested.
+     * has timed out, with {@link SqlFailure#QUERY_CANCELED}. A running statement is not cancelled. A nested
+     * call can only shorten the limit.
      */
     public static <T> T run(Connection connection, Duration limit, Database.Work<T> work) throws SQLException {
-        END.set(System.nanoTime() + limit.toNanos());
+        Long outer = END.get();
+        long end = System.nanoTime() + limit.toNanos();
+        END.set(outer != null && outer - end < 0 ? outer : end);
         try {
             return work.on(connection);
         } finally {
-            END.remove();
+            if (outer == null) {
+                END.remove();
+            } else {
+                END.set(outer);
+            }
         }
     }
 

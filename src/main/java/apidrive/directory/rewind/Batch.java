@@ -2,6 +2,7 @@ package apidrive.directory.rewind;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -11,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
@@ -27,20 +31,42 @@ import apidrive.directory.rewind.BatchRows.Row;
  * Runs the next steps of a rewind, in one transaction with the exclusive lock of the space. Clients may have changed
  * anything since the plan was made, so each step is checked again. One that is no longer possible, or that object
  * lock forbids, is skipped, and never makes the batch fail.
+ *
+ * <p>A step that moves a folder may read all that is in it. After a timeout, the next batch therefore has a tenth of
+ * the steps, and after a fast batch twice as many. A step that times out alone is skipped, so every rewind ends.
  */
 final class Batch {
-    private static final int STEPS = 1_000;  // other writers wait a fraction of a second
+    private static final int MAX_STEPS = 1_000;  // usually a fraction of a second
+    /** The time limit of a batch of several steps, and so about the longest wait of other writers and rewinds. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(5);
+    private static final Duration FAST = Duration.ofSeconds(1);
 
     /** Finds nothing if another rewind has begun since the caller read this one. */
+    private static final String SIZE = "SELECT batch_size FROM directory.rewind WHERE space = ? AND started_at = ?";
     private static final String NEXT = """
-            SELECT step.* FROM directory.rewind, LATERAL (
-                   SELECT * FROM directory.rewind_step WHERE space = rewind.space AND number > done
-                    ORDER BY number LIMIT %d) AS step
-             WHERE rewind.space = ? AND started_at = ? ORDER BY number""".formatted(STEPS);
+            SELECT * FROM directory.rewind_step
+             WHERE space = ? AND number > (SELECT done FROM directory.rewind WHERE space = ?)
+             ORDER BY number LIMIT ?""";
     private static final String FINISH = """
             WITH deleted AS (DELETE FROM directory.rewind_step WHERE space = ? AND number BETWEEN ? AND ?)
-            UPDATE directory.rewind SET done = ?, skipped = skipped + ? WHERE space = ?""";
+            UPDATE directory.rewind SET done = ?, skipped = skipped + ?, batch_size = ? WHERE space = ?""";
+    /** Changes nothing if another node has run these steps meanwhile. */
+    private static final String SHRINK = """
+            UPDATE directory.rewind SET batch_size = ? WHERE space = ? AND started_at = ? AND done = ?""";
     private static final String FIND = Rewind.SELECT + "WHERE space = ?";
+
+    /** The steps have exceeded their time limit, and their transaction is rolled back. */
+    private static final class TimedOut extends RuntimeException {
+        private final int space;
+        private final int done;
+        private final int nextSize;
+
+        TimedOut(int space, int done, int size) {
+            this.space = space;
+            this.done = done;
+            this.nextSize = size == 1 ? 0 : Math.max(1, size / 10);
+        }
+    }
 
     private final Connection connection;
     private final int space;
@@ -53,26 +79,53 @@ final class Batch {
     }
 
     /** Runs one batch, unless the rewind has finished. Returns the state of the space's rewind afterwards. */
-    static Rewind runNext(Directory directory, Rewind rewind) {
+    static Rewind runNext(Directory directory, Database database, Rewind rewind) {
         FilePath top = new FilePath(rewind.path().space(), List.of());
-        return directory.change(Action.REWIND, top, rewind.starter(),
-                change -> new Batch(change, PathLookup.find(change.connection(), top, change.caller())).run(rewind));
+        try {
+            return directory.change(Action.REWIND, top, rewind.starter(), change ->
+                    new Batch(change, PathLookup.find(change.connection(), top, change.caller())).run(rewind));
+        } catch (TimedOut batch) {
+            database.update(SHRINK, batch.nextSize, batch.space, rewind.startedAt(), batch.done);
+            return rewind;
+        }
     }
 
     private Rewind run(Rewind rewind) throws SQLException {
-        List<Step> next = Sql.rows(connection, NEXT, Step::of, space, rewind.startedAt());
+        Optional<Integer> size = Sql.first(connection, SIZE, row -> row.getInt(1), space, rewind.startedAt());
+        List<Step> next = size.isEmpty() ? List.of()
+                : Sql.rows(connection, NEXT, Step::of, space, space, Math.max(1, size.get()));
         List<Step> steps = next.stream().takeWhile(step -> step.isLike(next.get(0))).toList();
         if (!steps.isEmpty()) {
-            boolean isFull = RowUsage.endsRewind(connection, rewind.path().space());
-            int succeeded = isFull ? 0 : switch (steps.get(0).kind()) {
+            long start = System.nanoTime();
+            boolean isSkipped = size.get() == 0 || RowUsage.endsRewind(connection, rewind.path().space());
+            int succeeded = isSkipped ? 0 : runInTime(steps, size.get());
+            boolean isFast = System.nanoTime() - start < FAST.toNanos();
+            int nextSize = Math.max(1, Math.min(MAX_STEPS, isFast ? 2 * size.get() : size.get()));
+            int last = steps.get(steps.size() - 1).number();
+            Sql.run(connection, FINISH, space, steps.get(0).number(), last, last, steps.size() - succeeded, nextSize,
+                    space);
+        }
+        return Sql.first(connection, FIND, Rewind::of, space).orElse(rewind);
+    }
+
+    /** Returns how many steps have succeeded. A batch of size 1 may take as long as any other change. */
+    private int runInTime(List<Step> steps, int size) throws SQLException {
+        Duration limit = size == 1 ? TimeLimit.OF_REQUEST : MAX_TIME;
+        try {
+            TimeLimit.setStatementTimeout(connection, limit);
+            int succeeded = TimeLimit.run(connection, limit, same -> switch (steps.get(0).kind()) {
                 case LEAVE, PLACE -> move(steps);
                 case TRASH -> trash(steps);
                 case REVERT -> revert(steps);
-            };
-            int last = steps.get(steps.size() - 1).number();
-            Sql.run(connection, FINISH, space, steps.get(0).number(), last, last, steps.size() - succeeded, space);
+            });
+            TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
+            return succeeded;
+        } catch (SQLException e) {
+            if (SqlFailure.QUERY_CANCELED.equals(e.getSQLState())) {
+                throw new TimedOut(space, steps.get(0).number() - 1, size);
+            }
+            throw e;
         }
-        return Sql.first(connection, FIND, Rewind::of, space).orElse(rewind);
     }
 
     /** An entry that a client has deleted or moved away meanwhile needs no step. */

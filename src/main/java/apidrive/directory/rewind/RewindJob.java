@@ -41,7 +41,7 @@ public final class RewindJob implements Job {
         if (round.isEmpty()) {
             return IDLE;
         }
-        Batch.runNext(directory, round.remove());
+        Batch.runNext(directory, database, round.remove());
         return Duration.ZERO;
     }
 }

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
@@ -50,10 +51,19 @@ public final class Rewinds {
             INSERT INTO directory.rewind AS last (space, path, new_path, moment, started_at, actor, client, account)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?::uuid)
                 ON CONFLICT (space) DO UPDATE
-               SET (id, path, new_path, moment, started_at, actor, client, account, steps, done, skipped)
+               SET (id, path, new_path, moment, started_at, actor, client, account, steps, done, skipped, batch_size)
                    = (excluded.id, excluded.path, excluded.new_path, excluded.moment, excluded.started_at,
-                      excluded.actor, excluded.client, excluded.account, 0, 0, 0)
+                      excluded.actor, excluded.client, excluded.account, 0, 0, 0, excluded.batch_size)
              WHERE last.done = last.steps""";
+    private static final String PRECEDES_RESET = """
+            SELECT space FROM directory.rewind JOIN directory.account USING (account)
+             WHERE space = (SELECT space FROM directory.space WHERE name = ?)
+               AND done < steps AND started_at < reset_at""";
+    private static final String STOP = """
+            WITH stopped AS (
+                UPDATE directory.rewind SET skipped = skipped + steps - done, done = steps
+                 WHERE space = (%s) RETURNING space)
+            DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM stopped)""".formatted(PRECEDES_RESET);
     private static final String PLAN = Comparison.WITH_DIFFERENCE + """
             , planned AS (
                 INSERT INTO directory.rewind_step (space, number, kind, depth, entry, parent, key, version)
@@ -117,21 +127,22 @@ public final class Rewinds {
     /**
      * Begins to rewind the folder that has or had this path, and runs its steps for a few seconds; {@link RewindJob}
      * runs the rest. Repeating the call meanwhile does no harm. Throws REWIND_RUNNING if the space has another rewind
-     * that has not finished, and QUOTA_EXCEEDED if the space has twice the rows that its limit allows, or
-     * {@linkplain Quota#requireReserve far too many bytes}.
+     * that has not finished, but stops one whose account has been reset since it began. Throws QUOTA_EXCEEDED if the
+     * space has twice the rows that its limit allows, or {@linkplain Quota#requireReserve far too many bytes}.
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
         if (read(folder, moment, caller, past -> lacksParent(Comparison.of(past, folder, caller)))) {
             directory.createFolder(folder.parent(), caller);
         }
+        stopIfBeforeReset(folder.space(), caller);
         Rewind rewind = comparisons.run(() -> database.inTransactionByIndex(connection ->
                 TimeLimit.extend(connection, MAX_COMPARISON, same ->
                         plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now))));
         long end = System.nanoTime() + IN_REQUEST.toNanos();
         try {
             while (!rewind.isFinished() && System.nanoTime() - end < 0) {
-                rewind = Batch.runNext(directory, rewind);
+                rewind = Batch.runNext(directory, database, rewind);
             }
         } catch (ProblemException e) {
             if (e.problem() != BUSY) {  // the client has used its budget for large changes, and the job has none
@@ -147,6 +158,14 @@ public final class Rewinds {
             Past.oldest(connection, space, caller, directory.now());
             return find(connection, space);
         });
+    }
+
+    /** An intruder may have begun such a rewind, and it must not delay the one that undoes the damage. */
+    private void stopIfBeforeReset(String space, Caller caller) {
+        if (database.first(PRECEDES_RESET, row -> true, space).isPresent()) {
+            directory.change(Action.REWIND, new FilePath(space, List.of()), caller,
+                    change -> Sql.run(change.connection(), STOP, space));
+        }
     }
 
     private <T> T read(FilePath path, Instant moment, Caller caller, Reading<T> reading) {

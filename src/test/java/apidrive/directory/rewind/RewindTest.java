@@ -195,6 +195,36 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void skips_only_the_step_that_always_takes_too_long() {
+        List.of("a", "b", "c").forEach(file -> put(ada, "ada/" + file, 10));
+        Instant moment = directory.now();
+        List.of("a", "b", "c").forEach(file -> move(ada, "ada/" + file, "ada/" + file + "2"));
+        database.execute("""
+                CREATE FUNCTION directory.time_out() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN RAISE query_canceled; END';
+                CREATE TRIGGER time_out BEFORE UPDATE ON directory.entry
+                    FOR EACH ROW WHEN (NEW.key = 'b') EXECUTE FUNCTION directory.time_out()""");
+
+        assertThat(rewind("ada/", moment).skipped()).isEqualTo(1);
+        assertThat(tree()).containsOnlyKeys("a", "b2", "c");
+    }
+
+    @Test
+    void a_new_rewind_stops_one_that_began_before_a_reset() {
+        put(ada, "ada/file", 10);
+        Instant first = directory.now();
+        put(ada, "ada/file", 11);
+        Instant second = directory.now();
+        put(ada, "ada/file", 12);
+        startAndDie(first);
+        database.execute("UPDATE directory.account SET reset_at = (SELECT started_at + '1 ms' FROM directory.rewind)");
+
+        rewind("ada/", second);
+
+        assertThat(sizes(ada, "ada/file")).containsExactly(11L, 12L, 11L, 10L);
+    }
+
+    @Test
     void ended_shares_stay_ended() {
         List.of("ada/shared", "ada/other").forEach(file -> put(ada, file, 10));
         share(ada, "ada/shared", bob);
@@ -241,11 +271,7 @@ class RewindTest extends RewindFixture {
         Instant moment = directory.now();
         List.of("a/x", "a/y").forEach(file -> put(ada, "ada/" + file, 11));
         move(ada, "ada/b", "ada/a/c");
-        Directory stopped = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
-            throw new IllegalStateException("the node has died");
-        });
-        assertThatThrownBy(() -> new Rewinds(stopped, runner).start(path("ada/"), moment, ada))
-                .hasMessage("the node has died");
+        startAndDie(moment);
 
         assertThatThrownBy(() -> rewind("ada/a/", moment)).matches(REWIND_RUNNING::matches);
         directory.delete(path("ada/a/y"), ada, NONE, false);
@@ -255,5 +281,14 @@ class RewindTest extends RewindFixture {
         assertThat(tree()).isEqualTo(Map.of("a/", -1L, "a/x", 10L, "b", 10L));
         assertThat(items(ada)).extracting(Trash.Item::path).containsExactly(path("ada/b"));
         assertQuotaIsExact(1_000);
+    }
+
+    /** Leaves a rewind of Ada's space that has its plan, and has run no step. */
+    private void startAndDie(Instant moment) {
+        Directory stopped = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
+            throw new IllegalStateException("the node has died");
+        });
+        assertThatThrownBy(() -> new Rewinds(stopped, runner).start(path("ada/"), moment, ada))
+                .hasMessage("the node has died");
     }
 }
