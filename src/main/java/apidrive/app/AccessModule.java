@@ -23,6 +23,7 @@ import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.EncryptedSpaces;
@@ -38,6 +39,7 @@ import apidrive.directory.account.Devices;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Members;
+import apidrive.directory.account.PasswordSource;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.listing.Listing;
@@ -61,7 +63,6 @@ import apidrive.legacy.cloudstrype.Route;
 import apidrive.legacy.cloudstrype.auth.AccountMail;
 import apidrive.legacy.cloudstrype.auth.AuthParts;
 import apidrive.legacy.cloudstrype.auth.AuthRoutes;
-import apidrive.legacy.cloudstrype.auth.Mailer;
 import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
 import apidrive.legacy.cloudstrype.oauth.ClientRoutes;
@@ -137,10 +138,14 @@ final class AccessModule implements AutoCloseable {
         return authenticator;
     }
 
+    private Passwords passwords(Database database) {
+        return new Passwords(database, clock, PasswordSource.NONE);
+    }
+
     /** The resources for accounts, shares and search. {@code database} is the directory's database. */
     List<Object> resources(Database database, Directory directory) {
         Accounts accounts = new Accounts(database);
-        Passwords passwords = new Passwords(database, clock);
+        Passwords passwords = passwords(database);
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Shares shares = shares(directory, database);
@@ -167,7 +172,7 @@ final class AccessModule implements AutoCloseable {
     /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */
     Protocol cloudstrype(Database database) {
         Accounts accounts = new Accounts(database);
-        Passwords passwords = new Passwords(database, clock);
+        Passwords passwords = passwords(database);
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Applications applications = new Applications(database);

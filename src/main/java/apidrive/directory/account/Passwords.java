@@ -3,10 +3,11 @@ package apidrive.directory.account;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
+import static apidrive.directory.account.PasswordCheck.MAX_LENGTH;
+import static apidrive.directory.account.PasswordCheck.hash;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,7 +20,6 @@ import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
-import apidrive.directory.secret.Argon2Hash;
 import apidrive.directory.secret.TokenText;
 
 /**
@@ -28,16 +28,11 @@ import apidrive.directory.secret.TokenText;
  */
 public final class Passwords {
     private static final int MIN_LENGTH = 10;
-    private static final int MAX_LENGTH = 256;
-    private static final int MAX_DECOMPOSED = 4 * MAX_LENGTH;  // a letter has at most three accents
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final Duration RESET_LIFETIME = Duration.ofDays(1);
     private static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
     private static final String CREATE_LINK = "create-password-link";  // in the audit log
 
-    private static final String SELECT = """
-            SELECT id, account, hash FROM directory.credential JOIN directory.account USING (account)
-             WHERE account.name = ? AND kind = 'password' AND NOT is_disabled""";
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers)
             VALUES (gen_random_uuid(), ?, 'password', 'password', ?, true) RETURNING id""";
@@ -50,16 +45,16 @@ public final class Passwords {
     /** What a new password ends. */
     private enum Ending { OTHER_SESSIONS, ALL_SESSIONS, EVERYTHING }
 
-    private record Stored(UUID id, UUID account, String hash) {
-    }
-
     private final Database database;
     private final LoginThrottle throttle;
+    private final PasswordCheck check;
     private final InstantSource clock;
 
-    public Passwords(Database database, InstantSource clock) {
+    /** {@code source} verifies the passwords that are not stored here. */
+    public Passwords(Database database, InstantSource clock, PasswordSource source) {
         this.database = database;
         this.throttle = new LoginThrottle(database, clock);
+        this.check = new PasswordCheck(database, throttle, source);
         this.clock = clock;
     }
 
@@ -68,11 +63,11 @@ public final class Passwords {
      * the name or the password is wrong.
      */
     public Sessions.Opened signIn(String typedName, String password, Sessions.Device device) {
-        String name = new Accounts(database).findByEmail(typedName).map(Account::name)
-                .or(() -> Account.parseEmail(typedName)).or(() -> Account.parseName(typedName)).orElse("");
-        return check(name, password, device.client()).flatMap(stored -> database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, new Audit.Actor(name, device.client()), "sign-in", "by password");
-            return Sessions.open(connection, name, stored.account(), stored.id(), device);
+        return check.verify(typedName, password, device.client()).flatMap(verified -> database.inTransaction(
+                connection -> {
+            Account account = verified.account();
+            Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in", "by password");
+            return Sessions.open(connection, account.name(), account.id(), verified.credential().orElse(null), device);
         })).orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
     }
 
@@ -94,7 +89,8 @@ public final class Passwords {
 
     /** Throws FORBIDDEN unless this is the password of the client's account. */
     public void confirm(Identity identity, String password, String client) {
-        if (check(identity.name(), password, client).isEmpty()) {
+        if (check.verify(identity.name(), password, client)
+                .filter(verified -> identity.account().equals(Optional.of(verified.account().id()))).isEmpty()) {
             throw FORBIDDEN.because("the current password is wrong");
         }
     }
@@ -239,22 +235,6 @@ public final class Passwords {
         });
     }
 
-    private Optional<Stored> check(String name, String password, String client) {
-        return throttle.attempt("account " + name, client, () -> {
-            Optional<Stored> stored = database.first(SELECT, row ->
-                    new Stored(row.getObject(1, UUID.class), row.getObject(2, UUID.class), row.getString(3)), name);
-            if (stored.isEmpty()) {
-                hash(password);  // so that the response time does not reveal whether the account exists
-            }
-            Optional<Stored> matching = stored.filter(one -> Argon2Hash.matches(one.hash(), normalize(password)));
-            if (matching.isEmpty()) {
-                Audit.Actor actor = new Audit.Actor(stored.isPresent() ? name : "unknown", client);
-                database.run(connection -> Audit.add(connection, actor, "sign-in", "by password", "refused"));
-            }
-            return matching;
-        });
-    }
-
     private static Sessions.Opened open(Connection connection, Account account, String hash, Sessions.Device device)
             throws SQLException {
         return Sessions.open(connection, account.name(), account.id(), insert(connection, account, hash), device)
@@ -269,18 +249,6 @@ public final class Passwords {
         if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
             throw MALFORMED.because("a password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
         }
-    }
-
-    private static String hash(String password) {
-        return Argon2Hash.of(normalize(password));
-    }
-
-    /**
-     * Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). A text that is too long for
-     * any form of a password stays as it is, because sorting its accents would take quadratic time.
-     */
-    private static String normalize(String password) {
-        return password.length() > MAX_DECOMPOSED ? password : Normalizer.normalize(password, Normalizer.Form.NFKC);
     }
 
     private static RuntimeException linkEnded() {

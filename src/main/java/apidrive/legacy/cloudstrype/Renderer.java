@@ -81,9 +81,9 @@ final class Renderer {
     }
 
     private static void writePage(Map<String, String> values, Object body, OutputStream out) throws IOException {
-        out.write(new Template(PAGE[0], true).fill(values).getBytes(UTF_8));
+        out.write(new Template(PAGE[0]).fill(values).getBytes(UTF_8));
         JsonStream.writeIndented(body, new HtmlText(out));
-        out.write(new Template(PAGE[1], true).fill(values).getBytes(UTF_8));
+        out.write(new Template(PAGE[1]).fill(values).getBytes(UTF_8));
     }
 
     /** Escapes markup in UTF-8, where the byte of an ASCII character is never a part of another character. */

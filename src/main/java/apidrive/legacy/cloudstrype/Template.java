@@ -9,24 +9,24 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A text with placeholders such as <code>{name}</code>. In HTML, their values are escaped. */
-public record Template(String text, boolean isHtml) {
+/** HTML with placeholders such as <code>{name}</code>, whose values are escaped. */
+record Template(String text) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
     /** Reads a resource in the package of {@code owner}. */
-    public static Template load(Class<?> owner, String name) {
+    static Template load(Class<?> owner, String name) {
         try (InputStream in = owner.getResourceAsStream(name)) {
-            return new Template(new String(in.readAllBytes(), UTF_8), name.endsWith(".html"));
+            return new Template(new String(in.readAllBytes(), UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** {@code values} must have a value for each placeholder. */
-    public String fill(Map<String, String> values) {
+    String fill(Map<String, String> values) {
         return PLACEHOLDER.matcher(text).replaceAll(found -> {
             String value = values.get(found.group(1));
-            return Matcher.quoteReplacement(isHtml ? escape(value) : value);
+            return Matcher.quoteReplacement(escape(value));
         });
     }
 

@@ -5,14 +5,14 @@ import static apidrive.common.problem.Problem.NOT_READY;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.mail.Mail;
+import apidrive.common.mail.Mailer;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Passwords;
-import apidrive.legacy.cloudstrype.Template;
 
 /**
  * Writes the e-mails about an account. Thread-safe.
@@ -28,8 +28,9 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
         if (mailer.isEmpty() || account.email().isEmpty()) {
             return;
         }
-        mailer.get().offer(() -> Optional.of(mail(account, "Your API Drive account", "welcome",
-                Map.of("name", account.name(), "link", url + "/account/"))));
+        mailer.get().offer(() -> Optional.of(new Mail(account.email().get(), "Your API Drive account",
+                "Your API Drive account \"" + account.name() + "\" is ready. Sign in here:", url + "/account/",
+                "If you did not expect this account, ignore this e-mail.")));
     }
 
     /**
@@ -52,16 +53,14 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
     /**
      * Returns the e-mail; empty if the address changed before the link was created. A later change revokes the link.
      */
-    private Optional<Mailer.Mail> reset(Account account, String client) {
+    private Optional<Mail> reset(Account account, String client) {
         String token = passwords.createMailedLink(account.name(), client).token().text();
         return accounts.findByName(account.name()).filter(current -> current.email().equals(account.email()))
-                .map(current -> mail(current, "Reset your API Drive password", "reset", Map.of("name", current.name(),
-                        "link", url + "/account/#" + token, "uid", Users.uid(current.id()), "token", token)));
-    }
-
-    private static Mailer.Mail mail(Account account, String subject, String template, Map<String, String> values) {
-        return new Mailer.Mail(account.email().orElseThrow(), subject,
-                Template.load(AccountMail.class, template + ".txt").fill(values),
-                Template.load(AccountMail.class, template + ".html").fill(values));
+                .map(current -> new Mail(current.email().orElseThrow(), "Reset your API Drive password",
+                        "Open this link to choose a new password for your API Drive account \"" + current.name()
+                                + "\". It works once, within a day.", url + "/account/#" + token,
+                        "If you did not ask for this, ignore this e-mail. Your password stays as it is.",
+                        "An app may ask you for these two values instead:\nuid: " + Users.uid(current.id())
+                                + "\ntoken: " + token));
     }
 }

@@ -1,4 +1,4 @@
-package apidrive.legacy.cloudstrype.auth;
+package apidrive.common.mail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -26,12 +26,9 @@ import org.slf4j.LoggerFactory;
 /** Sends e-mails by SMTP in the background, one at a time. A failure is logged and not retried. Thread-safe. */
 public final class Mailer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
-    private static final int MAX_WAITING = 100;
+    private static final int MAX_WAITING = 1_000;
     private static final String TIMEOUT_MILLIS = "20000";
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
-
-    record Mail(String to, String subject, String text, String html) {
-    }
 
     private final NodeConfig.Smtp smtp;
     private final Session session;
@@ -52,7 +49,7 @@ public final class Mailer implements AutoCloseable {
     }
 
     /** Calls {@code mail} later, and sends its result. Returns false if too many e-mails are waiting. */
-    boolean offer(Supplier<Optional<Mail>> mail) {
+    public boolean offer(Supplier<Optional<Mail>> mail) {
         try {
             executor.execute(() -> send(mail));
             return true;

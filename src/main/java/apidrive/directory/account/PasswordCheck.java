@@ -1,0 +1,70 @@
+package apidrive.directory.account;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.secret.Argon2Hash;
+
+/** The only place that verifies a typed password: against its stored hash, or else at the source. Thread-safe. */
+record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource source) {
+    /** The most characters that a password has. */
+    static final int MAX_LENGTH = 256;
+    private static final int MAX_DECOMPOSED = 4 * MAX_LENGTH;  // a letter has at most three accents
+
+    private static final String SELECT =
+            "SELECT id, hash FROM directory.credential WHERE account = ? AND kind = 'password'";
+
+    /** An account whose password was right. {@code credential} is empty if the source has verified it. */
+    record Verified(Account account, Optional<UUID> credential) {
+    }
+
+    private record Stored(UUID id, String hash) {
+    }
+
+    /**
+     * Returns the account with this name or e-mail address; empty if there is none, if it is disabled, or if the
+     * password is wrong. Throws LOCKED_OUT after too many wrong passwords.
+     */
+    Optional<Verified> verify(String typedName, String password, String client) {
+        Accounts accounts = new Accounts(database);
+        Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
+        String name = account.map(Account::name).orElse(typedName.strip().toLowerCase(Locale.ROOT));
+        return throttle.attempt("account " + name, client, () -> {
+            Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
+                    ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
+            if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {
+                return verified;
+            }
+            Audit.Actor actor = new Audit.Actor(account.isPresent() ? name : "unknown", client);
+            database.run(connection -> Audit.add(connection, actor, "sign-in", "by password", "refused"));
+            return Optional.empty();
+        });
+    }
+
+    private Optional<Verified> verifyStored(Account account, String password) {
+        return database.first(SELECT, row -> new Stored(row.getObject(1, UUID.class), row.getString(2)), account.id())
+                .filter(stored -> Argon2Hash.matches(stored.hash(), normalize(password)))
+                .map(stored -> new Verified(account, Optional.of(stored.id())));
+    }
+
+    private Optional<Verified> verifyAtSource(String name, String password, String client) {
+        hash(password);  // so that the response time does not reveal whether the account exists
+        return source.verify(name, password, client).map(account -> new Verified(account, Optional.empty()));
+    }
+
+    /** Returns what is stored of a password. */
+    static String hash(String password) {
+        return Argon2Hash.of(normalize(password));
+    }
+
+    /**
+     * Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). A text that is too long for
+     * any form of a password stays as it is, because sorting its accents would take quadratic time.
+     */
+    private static String normalize(String password) {
+        return password.length() > MAX_DECOMPOSED ? password : Normalizer.normalize(password, Normalizer.Form.NFKC);
+    }
+}
