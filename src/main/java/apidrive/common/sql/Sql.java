@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.postgresql.PGStatement;
+
 /** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
     /** Converts the current row of a result. */
@@ -50,15 +52,33 @@ public final class Sql {
     public static void each(Connection connection, String sql, Visitor visitor, Object... values) throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql)) {
             bind(statement, values);
-            try (ResultSet rows = statement.executeQuery()) {
-                Commits.requireConfirmed(connection, statement);
-                boolean hasRows = false;
-                while (rows.next()) {
-                    hasRows = true;
-                    visitor.visit(rows);
-                }
-                WriteWatch.record(connection, sql, hasRows);
+            query(connection, statement, sql, visitor);
+        }
+    }
+
+    /**
+     * Hands each row to {@code visitor}, and leaves no plan of the statement in the server's memory. This is for a
+     * statement whose text a client shapes: the driver would keep 256 of them for each connection.
+     */
+    public static void eachWithoutCaching(Connection connection, String sql, Visitor visitor, Object... values)
+            throws SQLException {
+        try (PreparedStatement statement = prepare(connection, sql)) {
+            statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+            bind(statement, values);
+            query(connection, statement, sql, visitor);
+        }
+    }
+
+    private static void query(Connection connection, PreparedStatement statement, String sql, Visitor visitor)
+            throws SQLException {
+        try (ResultSet rows = statement.executeQuery()) {
+            Commits.requireConfirmed(connection, statement);
+            boolean hasRows = false;
+            while (rows.next()) {
+                hasRows = true;
+                visitor.visit(rows);
             }
+            WriteWatch.record(connection, sql, hasRows);
         }
     }
 

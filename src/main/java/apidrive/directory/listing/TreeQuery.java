@@ -66,8 +66,9 @@ public record TreeQuery(List<Top> tops, Condition condition, List<Order> order, 
         values.addAll(List.of(offset, Math.min(limit, MAX_RESULTS + 1)));
         String keys = order.stream().map(key -> key.field().sql + (key.isDescending() ? " DESC, " : ", "))
                 .collect(Collectors.joining());
-        List<Long> ids =
-                Sql.rows(connection, MATCHES.formatted(condition.sql, keys), row -> row.getLong(1), values.toArray());
+        List<Long> ids = new ArrayList<>();
+        Sql.eachWithoutCaching(connection, MATCHES.formatted(condition.sql, keys), row -> ids.add(row.getLong(1)),
+                values.toArray());
         if (ids.size() > MAX_RESULTS) {
             throw TOO_LARGE.because("the search finds more than " + MAX_RESULTS + " files; ask for fewer at a time");
         }

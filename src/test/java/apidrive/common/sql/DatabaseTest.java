@@ -55,6 +55,19 @@ class DatabaseTest {
     }
 
     @Test
+    void a_statement_without_caching_leaves_no_plan_in_the_server() {
+        database.run(connection -> {
+            for (int i = 0; i < 10; i++) {
+                Sql.each(connection, "SELECT 'cached'", row -> { });
+                Sql.eachWithoutCaching(connection, "SELECT 'not cached'", row -> { });
+            }
+
+            assertThat(Sql.rows(connection, "SELECT statement FROM pg_prepared_statements", row -> row.getString(1)))
+                    .contains("SELECT 'cached'").doesNotContain("SELECT 'not cached'");
+        });
+    }
+
+    @Test
     void reports_no_write_unless_the_last_transaction_has_committed_one() {
         database.rows(SELECT, row -> true);
         database.update("DELETE FROM note WHERE number = 2");
