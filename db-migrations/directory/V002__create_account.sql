@@ -8,6 +8,7 @@ CREATE TABLE directory.account (
     is_group         boolean          NOT NULL,
     is_administrator boolean          NOT NULL,
     is_disabled      boolean          NOT NULL DEFAULT false,
+    is_paused        boolean          NOT NULL DEFAULT false,
     created_at       timestamptz      NOT NULL DEFAULT now(),
     reset_at         timestamptz,
     sponsors         text[]           NOT NULL DEFAULT '{}',
@@ -27,6 +28,8 @@ COMMENT ON COLUMN directory.account.email IS 'Address for signing in and for res
 COMMENT ON COLUMN directory.account.is_group IS 'Whether this is a group, which has members and cannot sign in';
 COMMENT ON COLUMN directory.account.is_administrator IS 'Whether the account may do everything';
 COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
+COMMENT ON COLUMN directory.account.is_paused IS
+    'Whether its credentials are refused until it signs in through its identity provider again';
 COMMENT ON COLUMN directory.account.created_at IS 'When the account was created';
 COMMENT ON COLUMN directory.account.reset_at IS 'Last reset, or suspension of one credential; null: never';
 COMMENT ON COLUMN directory.account.sponsors IS

@@ -4,7 +4,7 @@ CREATE TABLE directory.origin (
     number          bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     kind            text        NOT NULL CHECK (kind IN ('share', 'store', 'storage-policy', 'settings', 'application',
         'email', 'token', 'encryption-key', 'account', 'administrator', 'member', 'join-token', 'webhook',
-        'lifecycle', 'object-lock')),
+        'lifecycle', 'object-lock', 'provider')),
     target          uuid        NOT NULL,
     space           integer     REFERENCES directory.space ON DELETE CASCADE,
     account         uuid        REFERENCES directory.account ON DELETE SET NULL,

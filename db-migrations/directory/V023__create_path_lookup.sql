@@ -9,7 +9,7 @@ RETURNS TABLE (subjects text[]) LANGUAGE sql STABLE AS $$
     SELECT ('account ' || account) || ARRAY(SELECT 'account ' || group_id FROM directory.membership
                                              WHERE member = account)
       FROM directory.account
-     WHERE account = of_account AND NOT is_disabled AND (is_administrator OR NOT administers)
+     WHERE account = of_account AND NOT is_disabled AND NOT is_paused AND (is_administrator OR NOT administers)
        AND (sent_credential IS NULL
             OR (SELECT account FROM directory.credential WHERE id = sent_credential AND NOT is_suspended) = of_account)
        AND (sent_session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'

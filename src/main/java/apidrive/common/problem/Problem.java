@@ -51,6 +51,7 @@ public enum Problem {
     FIXED_BY_SETTING(409, "A setting of a server decides this"),
     SWITCH_REFUSED(409, "The primary of the directory was not switched"),
     NAME_TAKEN(409, "The name is in use"),
+    WOULD_LOCK_OUT(409, "The change could lock administrators out"),
     NO_MEMBER_PORT(409, "The server has no port for this desktop member"),
     /** A key exists already, is still needed, or is not the one that the request names. */
     REWIND_RUNNING(409, "Another rewind of this space has not finished"),

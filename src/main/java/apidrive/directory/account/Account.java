@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
  */
 public record Account(UUID id, String name, String displayName, boolean isGroup, boolean isAdministrator,
         boolean isDisabled, boolean hasPassword, List<String> members, Instant createdAt, Optional<String> email) {
+    /** Characters of a display name. */
+    public static final int MAX_LABEL = 64;
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
     private static final Pattern EMAIL = Pattern.compile("[a-z0-9._%+'=-]{1,64}@[a-z0-9][a-z0-9.-]{0,188}");
-    private static final int MAX_LABEL = 64;
 
     /** Returns a name in lower case, as it is stored; empty if no account can have it. */
     static Optional<String> parseName(String text) {
@@ -32,7 +33,7 @@ public record Account(UUID id, String name, String displayName, boolean isGroup,
     }
 
     /** Returns a display name, or the name of a credential, without spaces around it. Throws MALFORMED. */
-    static String label(String text) {
+    public static String label(String text) {
         String label = text.strip();
         if (label.isEmpty() || label.length() > MAX_LABEL || label.chars().anyMatch(Character::isISOControl)) {
             throw MALFORMED.because("a name must have 1 to " + MAX_LABEL + " characters, and no control characters");

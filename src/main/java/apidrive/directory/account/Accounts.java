@@ -196,6 +196,13 @@ public final class Accounts {
         });
     }
 
+    /** Appoints or demotes an administrator in the caller's transaction, like {@link #update}. */
+    public static void setAdministrator(Connection connection, String name, boolean isAdministrator,
+            Audit.Actor actor) throws SQLException {
+        update(connection, lockForRevocation(connection, name),
+                new Update(Optional.empty(), Optional.of(isAdministrator), Optional.empty()), actor);
+    }
+
     private static void update(Connection connection, Account account, Update update, Audit.Actor actor)
             throws SQLException {
         boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());

@@ -138,7 +138,8 @@ public final class Audit {
                 row.getString(7), Optional.ofNullable(row.getString(8))), before, limit);
     }
 
-    static void add(Connection connection, Actor actor, String action, String subject, String outcome)
+    /** Records an action with any outcome, in the caller's transaction. */
+    public static void add(Connection connection, Actor actor, String action, String subject, String outcome)
             throws SQLException {
         add(connection, actor, action, subject, outcome, null);
     }

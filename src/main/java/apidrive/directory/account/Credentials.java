@@ -39,7 +39,7 @@ public final class Credentials {
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
                    is_device, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
-             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND NOT is_suspended
+             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND NOT is_suspended
                AND (ends_at IS NULL OR ends_at > now())
             """.formatted(LastUse.COLUMN);
     static final String BY_ID = SELECT + "AND id = ?";

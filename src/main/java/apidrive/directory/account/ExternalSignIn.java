@@ -12,14 +12,20 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.right.Subjects;
 
 /**
- * The steps of a sign-in for which a cloud provider, not a password, proves who the client is. The calling method
- * owns the transaction.
+ * The steps of a sign-in for which a cloud or an identity provider, not a stored password, proves who the client is.
+ * The calling method owns the transaction.
  */
 public final class ExternalSignIn {
     private static final int MAX_NAME_LENGTH = 56;  // leaves room for a number
     private static final int MAX_DISPLAY_LENGTH = 64;
     private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
+    /** An address that another account has stays there. */
+    private static final String SET_PROFILE = """
+            UPDATE directory.account
+               SET display_name = ?, email = (SELECT ? EXCEPT SELECT email FROM directory.account
+                                                               WHERE email = ? AND account <> ?)
+             WHERE account = ? RETURNING email""";
 
     private ExternalSignIn() {
     }
@@ -42,6 +48,47 @@ public final class ExternalSignIn {
                 .orElseThrow(() -> FORBIDDEN.because("this account is disabled"));
     }
 
+    /** Opens a session through the identity provider of this kind. Throws FORBIDDEN if the account is disabled. */
+    public static Sessions.Opened openByProvider(Connection connection, Account account, String kind,
+            Sessions.Device device) throws SQLException {
+        Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "sign-in", "by " + kind);
+        return Sessions.openByProvider(connection, account, kind, device)
+                .orElseThrow(() -> FORBIDDEN.because("this account is disabled"));
+    }
+
+    /** Ends the password of a locked account, its reset links, its sign-ins with clouds, and its sessions. */
+    public static void endOtherSignIns(Connection connection, UUID account) throws SQLException {
+        new Revocation(connection, account, Optional.empty()).endSignIns();
+    }
+
+    /** Sets what an identity provider says of a person; an empty value changes nothing. Returns the account. */
+    public static Account setProfile(Connection connection, String name, Optional<String> displayName,
+            Optional<String> email, Audit.Actor actor) throws SQLException {
+        Account old = Accounts.lock(connection, name);
+        String address = email.or(old::email).orElse(null);
+        Optional<String> stored = Sql.first(connection, SET_PROFILE, row -> Optional.ofNullable(row.getString(1)),
+                displayName.orElse(old.displayName()), address, address, old.id(), old.id()).orElseThrow();
+        if (old.email().isPresent() && !stored.equals(old.email())) {
+            Accounts.deleteLinks(connection, old.id());
+            Audit.recordSuccess(connection, actor, "change-email", name);
+        }
+        return Accounts.get(connection, name);
+    }
+
+    /** Whether a new account or group can have this name. */
+    public static boolean isFree(Connection connection, String name) throws SQLException {
+        return !Accounts.isReserved(name) && Sql.first(connection, IS_TAKEN, row -> true, name).isEmpty();
+    }
+
+    /** Returns a name of at most 56 characters, with a number after it if it is in use. */
+    public static String freeName(Connection connection, String wanted) throws SQLException {
+        String name = wanted;
+        for (int number = 2; !isFree(connection, name); number++) {
+            name = wanted + number;
+        }
+        return name;
+    }
+
     /**
      * Creates an account without a password. Its name is derived from the e-mail address. Throws MALFORMED if another
      * account has that address: an address at a provider does not prove that the client owns the account.
@@ -56,11 +103,7 @@ public final class ExternalSignIn {
                 && text.chars().noneMatch(Character::isISOControl));
         String wanted = address.map(text -> text.split("[@+]", 2)[0]).flatMap(Account::parseName)
                 .filter(name -> name.length() <= MAX_NAME_LENGTH && !Accounts.isReserved(name)).orElse("user");
-        String name = wanted;
-        for (int number = 2; Sql.first(connection, IS_TAKEN, row -> true, name).isPresent(); number++) {
-            name = wanted + number;
-        }
-        return Accounts.create(connection, Accounts.Draft.person(name, label, address),
+        return Accounts.create(connection, Accounts.Draft.person(freeName(connection, wanted), label, address),
                 new Audit.Actor(Subjects.EVERYBODY, client));
     }
 }

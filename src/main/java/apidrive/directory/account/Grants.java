@@ -41,7 +41,7 @@ public final class Grants {
             JOIN directory.application ON application.id = credential.application
             JOIN directory.account AS owner ON owner.account = application.owner
             WHERE credential.id = ? AND ends_at > now() AND NOT person.is_disabled AND NOT owner.is_disabled
-              AND NOT application.is_suspended""";
+              AND NOT person.is_paused AND NOT application.is_suspended""";
     private static final String ROTATE = """
             UPDATE directory.credential SET old_hash = hash, hash = ?, used_at = now(), ends_at = now() + ?::interval
             WHERE id = ? AND hash = ?""";

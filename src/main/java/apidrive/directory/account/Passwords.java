@@ -67,7 +67,8 @@ public final class Passwords {
                 connection -> {
             Account account = verified.account();
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in", "by password");
-            return Sessions.open(connection, account.name(), account.id(), verified.credential().orElse(null), device);
+            return verified.credential().isEmpty() ? Sessions.openByProvider(connection, account, "ldap", device)
+                    : Sessions.open(connection, account.name(), account.id(), verified.credential().get(), device);
         })).orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
     }
 

@@ -30,6 +30,10 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
              WHERE account = ? AND (EXISTS (SELECT FROM directory.credential WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.session WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.origin WHERE account = account.account))""";
+    /** An intruder who was an administrator may have linked the account to another person of an identity provider. */
+    private static final String UNLINK = """
+            UPDATE directory.provider_link SET account = NULL, linked_by = NULL, signed_in_at = NULL
+             WHERE account = ? AND linked_by IS NOT NULL""";
     /** The URL of a resumable upload works without a credential. */
     private static final String END_UPLOADS = """
             UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
@@ -49,6 +53,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
         Sql.run(connection, SET_RESET, account);
         endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
         Sql.run(connection, DELETE_ALL, account, password.orElse(null));
+        Sql.run(connection, UNLINK, account);
         endUploads(connection, account);
         Suspension.ofAccount(connection, account, isAddressProven);
     }

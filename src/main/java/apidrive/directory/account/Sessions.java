@@ -1,5 +1,7 @@
 package apidrive.directory.account;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,8 +30,11 @@ public final class Sessions {
     private static final int MAX_PER_ACCOUNT = 1_000;
 
     /** A reset locks the account before its sessions, and must not lose a deadlock. */
-    private static final String LOCK_ACCOUNT =
-            "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
+    private static final String LOCK_ACCOUNT = """
+            SELECT is_paused OR EXISTS (SELECT FROM directory.provider WHERE is_only_way_in AND NOT is_suspended)
+                       AS needs_provider
+              FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE""";
+    private static final String SET_PROVIDER = "UPDATE directory.session SET provider = ? WHERE id = ?";
     /** Inserts nothing if the credential has been deleted since it was checked. */
     private static final String INSERT = """
             INSERT INTO directory.session (id, hash, kind, account, credential, name, client, user_agent,
@@ -42,7 +47,7 @@ public final class Sessions {
                    host(client) AS address, user_agent, session.created_at, used_at,
                    %s
               FROM directory.session LEFT JOIN directory.account USING (account)
-             WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
+             WHERE is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
             """.formatted(LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
@@ -126,10 +131,29 @@ public final class Sessions {
 
     /**
      * Opens a session; empty if the credential no longer works. {@code account} and {@code credential} may be null.
+     * Throws FORBIDDEN if the account must sign in through an identity provider.
      */
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
-        Sql.first(connection, LOCK_ACCOUNT, row -> true, account);
+        if (Sql.first(connection, LOCK_ACCOUNT, row -> row.getBoolean(1), account).orElse(false)) {
+            throw FORBIDDEN.because("sign in with single sign-on; this drive accepts no other way for your account");
+        }
+        return insert(connection, name, account, credential, device);
+    }
+
+    /** Opens a session for which the identity provider of this kind vouches; empty if the account is disabled. */
+    static Optional<Opened> openByProvider(Connection connection, Account account, String provider, Device device)
+            throws SQLException {
+        Sql.first(connection, LOCK_ACCOUNT, row -> true, account.id());
+        Optional<Opened> opened = insert(connection, account.name(), account.id(), null, device);
+        if (opened.isPresent()) {
+            Sql.run(connection, SET_PROVIDER, provider, opened.get().secret().id());
+        }
+        return opened;
+    }
+
+    private static Optional<Opened> insert(Connection connection, String name, UUID account, UUID credential,
+            Device device) throws SQLException {
         Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
         TokenText secret = TokenText.random();
         boolean isBrowser = device.kind() == Kind.BROWSER;

@@ -5,6 +5,7 @@ import static apidrive.directory.origin.OriginKind.APPLICATION;
 import static apidrive.directory.origin.OriginKind.EMAIL;
 import static apidrive.directory.origin.OriginKind.JOIN_TOKEN;
 import static apidrive.directory.origin.OriginKind.LIFECYCLE;
+import static apidrive.directory.origin.OriginKind.PROVIDER;
 import static apidrive.directory.origin.OriginKind.SETTINGS;
 import static apidrive.directory.origin.OriginKind.SHARE;
 import static apidrive.directory.origin.OriginKind.STORAGE_POLICY;
@@ -15,6 +16,7 @@ import static apidrive.directory.origin.OriginKind.WEBHOOK;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -95,7 +97,8 @@ record Effects(Map<OriginKind, String> statements) {
                 DELETE FROM directory.join_token
                  WHERE used_by IS NULL AND id IN (SELECT target FROM directory.origin WHERE number = ANY (?))
                 RETURNING id)
-            DELETE FROM directory.origin WHERE target IN (SELECT id FROM unused) AND kind = 'join-token'"""));
+            DELETE FROM directory.origin WHERE target IN (SELECT id FROM unused) AND kind = 'join-token'"""))
+            .and(PROVIDER, setSuspended("provider", true));
 
     /** Runs when the origins no longer need a review. */
     static final Effects KEEP = new Effects(Map.of(
@@ -136,7 +139,8 @@ record Effects(Map<OriginKind, String> statements) {
             LIFECYCLE, setSuspended("lifecycle", false),
             ADMINISTRATOR, """
             UPDATE directory.account SET is_administrator = true
-             WHERE account IN (SELECT person FROM directory.origin WHERE number = ANY (?))"""));
+             WHERE account IN (SELECT person FROM directory.origin WHERE number = ANY (?))"""))
+            .and(PROVIDER, setSuspended("provider", false));
 
     /** A store stays suspended while it is being removed, so that its files go on moving to the servers. */
     static final Effects REMOVE = new Effects(Map.of(
@@ -150,6 +154,7 @@ record Effects(Map<OriginKind, String> statements) {
              WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",
             WEBHOOK, delete("webhook"),
             LIFECYCLE, delete("lifecycle"),
+            PROVIDER, delete("provider"),
             APPLICATION, delete("application"),
             TOKEN, delete("credential")));
 
@@ -159,6 +164,13 @@ record Effects(Map<OriginKind, String> statements) {
         static Row of(ResultSet row) throws SQLException {
             return new Row(row.getLong(1), OriginKind.parse(row.getString(2)));
         }
+    }
+
+    /** Adds a statement; {@link Map#of} takes only ten. */
+    private Effects and(OriginKind kind, String statement) {
+        Map<OriginKind, String> all = new EnumMap<>(statements);
+        all.put(kind, statement);
+        return new Effects(all);
     }
 
     /** Runs the statements for these origins, in the order of {@link OriginKind}. */

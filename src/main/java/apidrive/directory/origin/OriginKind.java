@@ -19,6 +19,8 @@ public enum OriginKind {
     WEBHOOK(true),
     /** The lifecycle rules of a bucket, which delete files. */
     LIFECYCLE(true),
+    /** An identity provider, with its links and the mapping of its groups. */
+    PROVIDER(true),
     /** The default retentions of a space's buckets. Suspending one would leave new backups without a lock. */
     OBJECT_LOCK(false),
     ENCRYPTION_KEY(false),

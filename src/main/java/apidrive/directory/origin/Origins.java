@@ -78,6 +78,11 @@ public final class Origins {
             INSERT INTO directory.origin (kind, target, account, actor, client, needs_review, credential_kind,
                                           credential_name)
             VALUES ('email', ?, ?, ?, ?::cidr, false, 'new-account', '')""";
+    private static final String INHERIT = """
+            INSERT INTO directory.origin (kind, target, account, actor, client, needs_review, credential,
+                                          credential_kind, credential_name)
+            SELECT ?, ?, account, actor, client, false, credential, credential_kind, credential_name
+              FROM directory.origin WHERE provider = ?""";
 
     /** Identifies a thing. {@code space} is the number of the space that it belongs to. */
     public record Target(OriginKind kind, UUID id, Optional<Integer> space) {
@@ -153,6 +158,12 @@ public final class Origins {
      */
     public static void recordFirstEmail(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
         Sql.run(connection, INSERT_FIRST_EMAIL, account, account, actor.name(), actor.client());
+    }
+
+    /** Records what an identity provider has done to an account as the act of its last change. */
+    public static void inherit(Connection connection, Target target, UUID provider) throws SQLException {
+        delete(connection, target);
+        Sql.run(connection, INHERIT, target.kind().text(), target.id(), provider);
     }
 
     /**

@@ -27,14 +27,14 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
             SELECT number, origin.kind, target, space.name AS space_name, actor, credential_kind, credential_name,
                    host(client) AS address, origin.created_at,
                    origin.kind = 'administrator' AND NOT person.is_administrator AS is_demoted,
-                   COALESCE(store.name, application.name, token.name, person.name COLLATE "default",
-                            rules.folder COLLATE "default") AS name,
+                   COALESCE(store.name, application.name, token.name, provider.name,
+                            person.name COLLATE "default", rules.folder COLLATE "default") AS name,
                    (saved || jsonb_strip_nulls(jsonb_build_object(
                        'Kind', COALESCE(store.kind, CASE WHEN token.account IS NOT NULL THEN 'password-link'
                                                          WHEN NOT token.administers THEN 'writer' ELSE token.kind END),
                        'Url', left(COALESCE(store.settings ->> 'Url', webhook.url), 300), 'Path', webhook.path,
                        'Bucket', store.settings ->> 'Bucket',
-                       'RedirectUris', application.redirect_uris,
+                       'Issuer', provider.issuer, 'RedirectUris', application.redirect_uris,
                        'RuleCount', rules.count, 'Rules', rules.first,
                        'Buckets', (SELECT jsonb_agg(bucket) FROM (
                             SELECT left(key, -1) AS "Name", default_lock_mode AS "Mode", default_lock_days AS "Days"
@@ -45,6 +45,7 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
               FROM directory.origin
               LEFT JOIN directory.space ON space.space = origin.space
               LEFT JOIN directory.store ON store.store = origin.store
+              LEFT JOIN directory.provider ON provider.id = origin.provider
               LEFT JOIN directory.webhook ON webhook.id = origin.webhook
               LEFT JOIN directory.application ON application.id = origin.application
               LEFT JOIN directory.credential AS token ON token.id = origin.token

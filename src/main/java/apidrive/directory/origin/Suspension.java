@@ -44,6 +44,18 @@ public final class Suspension {
     private static final String MARK_DEMOTED = """
             UPDATE directory.origin SET needs_review = true, account = NULL
              WHERE kind = 'administrator' AND person = ?""";
+    private static final String MARK_PROVIDERS = """
+            UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.provider
+             WHERE id = origin.provider AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
+            RETURNING number, origin.kind""";
+    private static final String END_PROVIDER_SESSIONS = """
+            DELETE FROM directory.session WHERE provider IN (SELECT kind FROM directory.provider WHERE is_suspended)
+               AND account IS DISTINCT FROM ?::uuid""";
+    /** A company must not lose its sign-in because an administrator leaves. The provider keeps its sponsors. */
+    private static final String RELEASE_PROVIDERS = """
+            UPDATE directory.origin SET account = NULL FROM directory.account AS me
+             WHERE me.account = origin.account AND me.account = ? AND kind = 'provider' AND NOT
+            """ + Origins.MANAGES;
     private static final String HAND_OVER = """
             UPDATE directory.origin SET account = NULL FROM directory.account AS me
              WHERE me.account = origin.account AND me.account = ? AND needs_review AND
@@ -69,11 +81,14 @@ public final class Suspension {
     /**
      * Suspends the rights of the administrators that an account appointed or could take over, also through others, and
      * what they have set up with these rights. They could otherwise undo the reset, or approve each other in the
-     * review. The remaining administrators review them.
+     * review. The remaining administrators review them. So it is with the identity providers that any of them has
+     * changed, which could appoint others.
      *
      * @param issuer the administrator who created the reset link, and keeps the rights
      */
     public static void ofAppointees(Connection connection, UUID account, Optional<UUID> issuer) throws SQLException {
+        suspend(connection, MARK_PROVIDERS, account);
+        Sql.run(connection, END_PROVIDER_SESSIONS, issuer.orElse(null));
         List<UUID> demoted;
         do {  // an appointee may have appointed another while the statement waited for its row
             demoted = Sql.rows(connection, DEMOTE, row -> row.getObject(1, UUID.class), account, account,
@@ -105,6 +120,7 @@ public final class Suspension {
      * reset, by creating it with a second administrator and deleting that one.
      */
     public static void ofLostRights(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, RELEASE_PROVIDERS, account);
         suspend(connection, MARK_LOST, account);
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);

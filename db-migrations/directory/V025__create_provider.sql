@@ -1,0 +1,103 @@
+-- Single sign-on: the identity providers, the people whom they have named, and the groups that follow them.
+
+CREATE TABLE directory.provider (
+    kind                text        NOT NULL PRIMARY KEY CHECK (kind IN ('oidc', 'ldap')),
+    id                  uuid        NOT NULL UNIQUE DEFAULT gen_random_uuid(),
+    name                text        NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
+    issuer              text        NOT NULL,
+    settings            jsonb       NOT NULL,
+    secret              text,
+    required_group      text,
+    administrator_group text,
+    creates_groups      boolean     NOT NULL,
+    group_prefix        text        NOT NULL,
+    is_only_way_in      boolean     NOT NULL DEFAULT false,
+    pause_days          integer     CHECK (pause_days > 0),
+    uptime              interval    NOT NULL DEFAULT '0',
+    checked_at          timestamptz,
+    is_suspended        boolean     NOT NULL DEFAULT false,
+    sponsors            text[]      NOT NULL DEFAULT '{}'
+);
+
+COMMENT ON TABLE directory.provider IS 'One row per identity provider; at most one of each kind';
+COMMENT ON COLUMN directory.provider.kind IS 'OpenID Connect, or LDAP';
+COMMENT ON COLUMN directory.provider.id IS 'Random id; the target of its origin';
+COMMENT ON COLUMN directory.provider.name IS 'Name that people see on the sign-in page';
+COMMENT ON COLUMN directory.provider.issuer IS 'The authority within which a subject identifies a person';
+COMMENT ON COLUMN directory.provider.settings IS 'Addresses and other settings of this kind of provider';
+COMMENT ON COLUMN directory.provider.secret IS 'Client secret or bind password, encrypted with the master key (JWE)';
+COMMENT ON COLUMN directory.provider.required_group IS 'Only members of this group sign in; null: everybody does';
+COMMENT ON COLUMN directory.provider.administrator_group IS 'Members of this group are administrators; null: none';
+COMMENT ON COLUMN directory.provider.creates_groups IS 'Whether a sign-in creates the groups that are new';
+COMMENT ON COLUMN directory.provider.group_prefix IS 'Only groups whose names begin with this text are created';
+COMMENT ON COLUMN directory.provider.is_only_way_in IS
+    'Whether accounts sign in through providers only, as long as this one is not suspended';
+COMMENT ON COLUMN directory.provider.pause_days IS
+    'Days of uptime without a sign-in, after which the credentials of a person pause; null: they never do';
+COMMENT ON COLUMN directory.provider.uptime IS 'For how long the provider has passed its checks, in all';
+COMMENT ON COLUMN directory.provider.checked_at IS 'Last check, whether it passed or not; null: none yet';
+COMMENT ON COLUMN directory.provider.is_suspended IS 'Whether it is refused until an administrator has reviewed it';
+COMMENT ON COLUMN directory.provider.sponsors IS
+    'Names of the accounts that have changed the provider, its links or its groups, and of their sponsors';
+
+CREATE TABLE directory.provider_link (
+    kind               text        NOT NULL REFERENCES directory.provider ON DELETE CASCADE,
+    issuer             text        NOT NULL,
+    subject            text        NOT NULL CHECK (length(subject) BETWEEN 1 AND 255),
+    account            uuid        REFERENCES directory.account ON DELETE CASCADE,
+    linked_by          text,
+    name               text        NOT NULL,
+    display_name       text,
+    email              text,
+    groups             text[]      NOT NULL,
+    memberships        uuid[]      NOT NULL DEFAULT '{}',
+    made_administrator boolean     NOT NULL DEFAULT false,
+    seen_at            timestamptz NOT NULL DEFAULT now(),
+    signed_in_at       timestamptz,
+    signed_in_uptime   interval    NOT NULL DEFAULT '0',
+    PRIMARY KEY (kind, issuer, subject),
+    UNIQUE (account, kind)
+);
+
+COMMENT ON TABLE directory.provider_link IS 'One row per person whom a provider has named, with the linked account';
+COMMENT ON COLUMN directory.provider_link.kind IS 'The provider';
+COMMENT ON COLUMN directory.provider_link.issuer IS 'Issuer of the provider at that time; no other one uses the row';
+COMMENT ON COLUMN directory.provider_link.subject IS 'Id of the person at the issuer, which never changes';
+COMMENT ON COLUMN directory.provider_link.account IS 'Linked account; null: the person waits for an administrator';
+COMMENT ON COLUMN directory.provider_link.linked_by IS
+    'Administrator who linked an existing account; null: the account was created for this person';
+COMMENT ON COLUMN directory.provider_link.name IS 'User name at the provider';
+COMMENT ON COLUMN directory.provider_link.display_name IS 'Full name at the provider';
+COMMENT ON COLUMN directory.provider_link.email IS 'E-mail address at the provider';
+COMMENT ON COLUMN directory.provider_link.groups IS 'Groups at the provider';
+COMMENT ON COLUMN directory.provider_link.memberships IS 'Groups of the drive that these have given to the account';
+COMMENT ON COLUMN directory.provider_link.made_administrator IS 'Whether these have made it an administrator';
+COMMENT ON COLUMN directory.provider_link.seen_at IS 'When the provider last named the person';
+COMMENT ON COLUMN directory.provider_link.signed_in_at IS 'Last sign-in of the account through this provider';
+COMMENT ON COLUMN directory.provider_link.signed_in_uptime IS
+    'Uptime of the provider when the account was linked, or last signed in through any provider';
+
+CREATE TABLE directory.provider_group (
+    kind     text NOT NULL REFERENCES directory.provider ON DELETE CASCADE,
+    name     text NOT NULL,
+    group_id uuid REFERENCES directory.account ON DELETE SET NULL,
+    PRIMARY KEY (kind, name)
+);
+
+-- Finds the rows to update when a group is deleted.
+CREATE INDEX provider_group_by_group ON directory.provider_group (group_id);
+
+COMMENT ON TABLE directory.provider_group IS 'One row per group of a provider that is mapped or ignored';
+COMMENT ON COLUMN directory.provider_group.kind IS 'The provider';
+COMMENT ON COLUMN directory.provider_group.name IS 'Name or id of the group at the provider';
+COMMENT ON COLUMN directory.provider_group.group_id IS 'Group that its members join; null: none, and none is created';
+
+ALTER TABLE directory.session ADD COLUMN provider text REFERENCES directory.provider ON DELETE CASCADE;
+
+COMMENT ON COLUMN directory.session.provider IS 'Identity provider through which the account signed in; null: none';
+
+ALTER TABLE directory.origin
+    ADD COLUMN provider uuid GENERATED ALWAYS AS (CASE WHEN kind = 'provider' THEN target END) STORED
+        REFERENCES directory.provider (id) ON DELETE CASCADE;
+
+COMMENT ON COLUMN directory.origin.provider IS 'The target, if it is an identity provider';

@@ -1,0 +1,184 @@
+package apidrive.directory.provider;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.Members;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
+
+/** Makes accounts and groups follow a provider, within one transaction. */
+record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) {
+    /** The actor in the audit log. No account can have this name. */
+    static final String ACTOR = "single sign-on";
+    /** Rows of {@code provider_group} for each provider. */
+    static final int MAX_GROUPS = 2_000;
+    private static final int MAX_WAITING = 1_000;  // people without an account; the oldest make room
+    private static final int MAX_LINKS = 100_000;  // as many as registration allows
+
+    private static final String STORE = """
+            INSERT INTO directory.provider_link (kind, issuer, subject, name, display_name, email, groups)
+            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (kind, issuer, subject) DO UPDATE
+               SET name = excluded.name, display_name = excluded.display_name, email = excluded.email,
+                   groups = excluded.groups, seen_at = now()""";
+    private static final String DELETE_SURPLUS = """
+            DELETE FROM directory.provider_link WHERE (kind, issuer, subject) IN (
+                SELECT kind, issuer, subject FROM directory.provider_link WHERE account IS NULL AND kind = ?
+                 ORDER BY seen_at DESC OFFSET ?)""";
+    private static final String COUNT_LINKS = "SELECT count(*) FROM directory.provider_link";
+    private static final String SET_ACCOUNT = """
+            UPDATE directory.provider_link
+               SET account = ?::uuid, linked_by = ?, memberships = '{}', made_administrator = false,
+                   signed_in_at = NULL
+             WHERE kind = ? AND issuer = ? AND subject = ?""";
+    private static final String SET_GIVEN = """
+            UPDATE directory.provider_link SET memberships = ?, made_administrator = ?
+             WHERE kind = ? AND account = ?""";
+    private static final String KNOWN = "SELECT name FROM directory.provider_group WHERE kind = ? AND name = ANY (?)";
+    private static final String COUNT_GROUPS = "SELECT count(*) FROM directory.provider_group WHERE kind = ?";
+    private static final String MAP = "INSERT INTO directory.provider_group (kind, name, group_id) VALUES (?, ?, ?)";
+    private static final String MAPPED = """
+            SELECT account, account.name FROM directory.provider_group JOIN directory.account ON account = group_id
+             WHERE kind = ? AND provider_group.name = ANY (?)""";
+    /** A membership stays while the other provider gives it too. */
+    private static final String LOST = """
+            SELECT name FROM directory.account AS team WHERE account = ANY (?) AND account <> ALL (?) AND NOT EXISTS (
+                SELECT FROM directory.provider_link
+                 WHERE account = ? AND kind <> ? AND team.account = ANY (memberships))""";
+    private static final String APPOINTED_BY_OTHER =
+            "SELECT FROM directory.provider_link WHERE account = ? AND kind <> ? AND made_administrator";
+    private static final String OTHER_ADMINISTRATOR =
+            "SELECT FROM directory.account WHERE is_administrator AND NOT is_disabled AND account <> ? LIMIT 1";
+    /** A reset of an account that has changed the provider then suspends the administrators that it has made. */
+    private static final String ADD_SPONSORS = """
+            UPDATE directory.account
+               SET sponsors = ARRAY(SELECT DISTINCT unnest(account.sponsors || provider.sponsors))
+              FROM directory.provider WHERE account = ? AND id = ? AND NOT account.sponsors @> provider.sponsors""";
+
+    /** {@code client} is the address of the person who signs in; null for a job. */
+    static Follower of(Connection connection, ProviderRow provider, String client) {
+        return new Follower(connection, provider, new Audit.Actor(ACTOR, client));
+    }
+
+    /** Stores what the provider says of a person, and returns the link. */
+    Link store(Person person) throws SQLException {
+        Sql.run(connection, STORE, kind(), provider.issuer(), person.subject(), person.name(),
+                person.displayName().orElse(null), person.email().orElse(null), array("text", person.groups()));
+        Sql.run(connection, DELETE_SURPLUS, kind(), MAX_WAITING);
+        return Link.find(connection, provider.kind(), person.subject()).orElseThrow();
+    }
+
+    /** Creates and links an account; a number is added to a name that is in use. Throws FORBIDDEN. */
+    Link createAccount(Person person) throws SQLException {
+        if (Sql.first(connection, COUNT_LINKS, row -> row.getLong(1)).orElseThrow() > MAX_LINKS) {
+            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator");
+        }
+        Account account = Accounts.create(connection, Accounts.Draft.person(
+                ExternalSignIn.freeName(connection, Names.ofPerson(person)), person.displayName(), Optional.empty()),
+                actor);
+        Origins.inherit(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), provider.id());
+        return setAccount(person, Optional.of(account.id()), Optional.empty());
+    }
+
+    /** Links an account, or removes the link. The account keeps its groups and rights. */
+    Link setAccount(Person person, Optional<UUID> account, Optional<String> linkedBy) throws SQLException {
+        Sql.run(connection, SET_ACCOUNT, account.orElse(null), linkedBy.orElse(null), kind(), provider.issuer(),
+                person.subject());
+        if (account.isPresent()) {
+            Pauses.restart(connection, account.get());
+        }
+        return Link.find(connection, provider.kind(), person.subject()).orElseThrow();
+    }
+
+    /** Updates the groups, the rights, the display name and the address of a linked account, and returns it. */
+    Account follow(Link link) throws SQLException {
+        Account account = Accounts.get(connection, link.account().orElseThrow());
+        Person person = link.person();
+        Set<String> groups = provider.groups().admits(person.groups()) ? person.groups() : Set.of();
+        createGroups(groups);
+        Set<UUID> memberships = followGroups(account, groups, link.given());
+        Sql.run(connection, ADD_SPONSORS, account.id(), provider.id());
+        boolean madeAdministrator = followAdministrators(account, groups, link.given());
+        Sql.run(connection, SET_GIVEN, array("uuid", memberships), madeAdministrator, kind(), account.id());
+        return ExternalSignIn.setProfile(connection, account.name(), person.displayName(), person.email(), actor);
+    }
+
+    /** Skips a group whose name is in use: only an administrator gives a provider's people an existing group. */
+    private void createGroups(Set<String> groups) throws SQLException {
+        Set<String> unknown = new TreeSet<>(groups);
+        Sql.each(connection, KNOWN, row -> unknown.remove(row.getString(1)), kind(), array("text", groups));
+        for (String group : unknown) {
+            Optional<String> name = Names.ofGroup(group).filter(any -> provider.groups().creates(group));
+            if (name.isPresent() && ExternalSignIn.isFree(connection, name.get()) && hasRoomForGroup()) {
+                Sql.run(connection, MAP, kind(), group, createGroup(name.get(), group).id());
+            }
+        }
+    }
+
+    boolean hasRoomForGroup() throws SQLException {
+        return Sql.first(connection, COUNT_GROUPS, row -> row.getLong(1), kind()).orElseThrow() < MAX_GROUPS;
+    }
+
+    private Account createGroup(String name, String group) throws SQLException {
+        Optional<String> label =
+                Optional.of(group.replaceFirst("^/", "")).filter(text -> Person.isText(text, Account.MAX_LABEL));
+        return Accounts.create(connection, new Accounts.Draft(name, label, true, false, Optional.empty()), actor);
+    }
+
+    private Set<UUID> followGroups(Account account, Set<String> groups, Link.Given given) throws SQLException {
+        Map<UUID, String> mapped = new HashMap<>();
+        Sql.each(connection, MAPPED, row -> mapped.put(row.getObject(1, UUID.class), row.getString(2)), kind(),
+                array("text", groups));
+        for (String lost : Sql.rows(connection, LOST, row -> row.getString(1), array("uuid", given.groups()),
+                array("uuid", mapped.keySet()), account.id(), kind())) {
+            Members.set(connection, lost, account.name(), Optional.empty(), actor);
+        }
+        for (String group : new TreeSet<>(mapped.values())) {
+            Members.add(connection, group, account.name(), actor);
+        }
+        return mapped.keySet();
+    }
+
+    /** Returns whether the account has its rights from the provider. The last administrator of a drive stays one. */
+    private boolean followAdministrators(Account account, Set<String> groups, Link.Given given) throws SQLException {
+        if (provider.groups().appoints(groups)) {
+            if (!account.isAdministrator()) {
+                Accounts.setAdministrator(connection, account.name(), true, actor);
+                Origins.inherit(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), provider.id());
+            }
+            return true;
+        }
+        if (!given.isAdministrator() || !account.isAdministrator()
+                || Sql.first(connection, APPOINTED_BY_OTHER, row -> true, account.id(), kind()).isPresent()) {
+            return false;
+        }
+        if (Sql.first(connection, OTHER_ADMINISTRATOR, row -> true, account.id()).isEmpty()) {
+            return true;
+        }
+        Accounts.setAdministrator(connection, account.name(), false, actor);
+        return false;
+    }
+
+    private String kind() {
+        return provider.kind().text();
+    }
+
+    private Array array(String type, Collection<?> values) throws SQLException {
+        return connection.createArrayOf(type, values.toArray());
+    }
+}

@@ -1,0 +1,112 @@
+package apidrive.directory.provider;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.Sessions;
+
+/** Turns the people whom a provider has authenticated into accounts. Thread-safe. */
+public final class ProviderAccounts {
+    private static final String IS_CLAIMED = "SELECT FROM directory.account WHERE NOT is_group LIMIT 1";
+    /** An account that belongs to another person of this provider is no reason to wait. */
+    private static final String NAMESAKE = """
+            SELECT name FROM directory.account WHERE NOT is_group AND (name = ? OR email = ?) AND NOT EXISTS (
+                SELECT FROM directory.provider_link WHERE account = account.account AND kind = ? AND issuer = ?)
+             ORDER BY email = ? DESC NULLS LAST""";
+    private static final String SET_SIGNED_IN =
+            "UPDATE directory.provider_link SET signed_in_at = now() WHERE kind = ? AND account = ?";
+    private static final String IS_LINKED = """
+            SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
+             WHERE kind = ? AND account = ? AND NOT is_suspended FOR NO KEY UPDATE OF provider""";
+
+    private final Database database;
+
+    public ProviderAccounts(Database database) {
+        this.database = database;
+    }
+
+    /**
+     * Returns the account of a person who is signing in; creates it at the first sign-in. Its groups, its rights, its
+     * display name and its address follow the provider, and its credentials resume.
+     *
+     * <p>Throws FORBIDDEN, with a reason for the person, if the drive is not claimed, the person lacks the required
+     * group, the account is disabled, or an account that is not linked has the person's name or address. In the last
+     * case, the person waits in {@link ProviderLinks#all} for an administrator.
+     */
+    public Account admit(Provider provider, Person person, String client) {
+        if (database.first(IS_CLAIMED, row -> true).isEmpty()) {
+            throw FORBIDDEN.because("this drive has no account yet; create the first one with the admin link");
+        }
+        if (!provider.groups().admits(person.groups())) {
+            update(provider, person);
+            throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow()
+                    + "' can use this drive; ask an administrator");
+        }
+        Account account = database.inTransaction(connection -> admit(connection,
+                ProviderRow.lockActive(connection, provider.kind(), person.issuer()), person, client))
+                .orElseThrow(() -> FORBIDDEN.because("this drive already has an account with your name or e-mail "
+                        + "address; ask an administrator to link it to " + provider.name() + ", then sign in again"));
+        if (account.isDisabled()) {
+            throw FORBIDDEN.because("this account is disabled");
+        }
+        return account;
+    }
+
+    private static Optional<Account> admit(Connection connection, ProviderRow provider, Person person, String client)
+            throws SQLException {
+        Follower follower = Follower.of(connection, provider, client);
+        Link link = follower.store(person);
+        if (link.account().isEmpty() && namesake(connection, provider.kind(), person).isPresent()) {
+            Audit.add(connection, follower.actor(), "sign-in", person.name(), "waits for a link");
+            return Optional.empty();
+        }
+        Account account = follower.follow(link.account().isPresent() ? link : follower.createAccount(person));
+        if (!account.isDisabled()) {
+            Sql.run(connection, SET_SIGNED_IN, provider.kind().text(), account.id());
+            Pauses.restart(connection, account.id());
+        }
+        return Optional.of(account);
+    }
+
+    /**
+     * Opens a session for an account that {@link #admit} has just returned. Throws FORBIDDEN if the provider was
+     * suspended or the account was unlinked or disabled meanwhile.
+     */
+    public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device) {
+        return database.inTransaction(connection -> {
+            if (Sql.first(connection, IS_LINKED, row -> true, kind.text(), account.id()).isEmpty()) {
+                throw FORBIDDEN.because("single sign-on has just been changed or turned off");
+            }
+            return ExternalSignIn.openByProvider(connection, account, kind.text(), device);
+        });
+    }
+
+    /**
+     * Makes a linked account follow the provider without a sign-in; does nothing for any other person. A person who
+     * lacks the required group loses all that the provider has given. Throws FORBIDDEN if the provider is suspended.
+     */
+    public void update(Provider provider, Person person) {
+        database.run(connection -> {
+            ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), person.issuer());
+            if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
+                Follower follower = Follower.of(connection, row, null);
+                follower.follow(follower.store(person));
+            }
+        });
+    }
+
+    /** Returns an account without a link that has the address or the name of a person. */
+    static Optional<String> namesake(Connection connection, ProviderKind kind, Person person) throws SQLException {
+        String email = person.email().orElse(null);
+        return Sql.first(connection, NAMESAKE, row -> row.getString(1), Names.ofPerson(person), email, kind.text(),
+                person.issuer(), email);
+    }
+}

@@ -1,0 +1,23 @@
+package apidrive.directory.provider;
+
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The protocol of an identity provider. A drive has at most one provider of each kind. */
+public enum ProviderKind {
+    OIDC,
+    LDAP;
+
+    /** Reads {@link #text}. Throws NOT_FOUND. */
+    public static ProviderKind parse(String text) {
+        return Stream.of(values()).filter(kind -> kind.text().equals(text)).findFirst()
+                .orElseThrow(() -> NOT_FOUND.because("a provider is oidc or ldap"));
+    }
+
+    /** The name in the API and the database. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

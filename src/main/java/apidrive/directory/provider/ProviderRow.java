@@ -1,0 +1,80 @@
+package apidrive.directory.provider;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Audit;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
+
+/**
+ * A provider whose row the transaction has locked. All changes of its settings, links and groups take this lock, so
+ * they run one at a time, and none passes a suspension.
+ */
+record ProviderRow(UUID id, ProviderKind kind, String issuer, GroupRules groups, boolean isSuspended) {
+    private static final String LOCK = "SELECT * FROM directory.provider WHERE kind = ? FOR NO KEY UPDATE";
+    private static final String ADD_SPONSOR = """
+            UPDATE directory.provider
+               SET sponsors = ARRAY(SELECT DISTINCT unnest(provider.sponsors || sponsor.sponsors || sponsor.name))
+              FROM directory.account AS sponsor WHERE id = ? AND account = ?::uuid""";
+    private static final String IS_NEEDED = """
+            SELECT FROM directory.session WHERE id = ?::uuid AND provider = ?
+               AND NOT EXISTS (SELECT FROM directory.credential WHERE account = session.account AND kind = 'password')
+               AND NOT EXISTS (SELECT FROM directory.provider_link
+                                WHERE account = session.account AND kind <> session.provider)""";
+    private static final String IS_ONLY_WAY_IN = "SELECT FROM directory.provider WHERE id = ? AND is_only_way_in";
+
+    static Optional<ProviderRow> find(Connection connection, ProviderKind kind) throws SQLException {
+        return Sql.first(connection, LOCK, row -> new ProviderRow(row.getObject("id", UUID.class), kind,
+                row.getString("issuer"), groups(row), row.getBoolean("is_suspended")), kind.text());
+    }
+
+    /** Locks a provider for an administrator's change, after the account as a reset does. Throws NOT_FOUND. */
+    static ProviderRow lock(Connection connection, ProviderKind kind, Audit.Actor actor) throws SQLException {
+        Origins.lockAccount(connection, actor);
+        return find(connection, kind).orElseThrow(() -> NOT_FOUND.because("this provider is not set up"));
+    }
+
+    /** Locks the provider that has named a person. Throws FORBIDDEN if it is gone, replaced or suspended by now. */
+    static ProviderRow lockActive(Connection connection, ProviderKind kind, String issuer) throws SQLException {
+        return find(connection, kind).filter(row -> !row.isSuspended && row.issuer.equals(issuer))
+                .orElseThrow(() -> FORBIDDEN.because("single sign-on has just been changed or turned off"));
+    }
+
+    static GroupRules groups(ResultSet row) throws SQLException {
+        return new GroupRules(Optional.ofNullable(row.getString("required_group")),
+                Optional.ofNullable(row.getString("administrator_group")), row.getBoolean("creates_groups"),
+                row.getString("group_prefix"));
+    }
+
+    /** Audits a change that could give access, and makes a reset of the actor's account suspend the provider. */
+    void recordChange(Connection connection, Audit.Actor actor, String action, String subject) throws SQLException {
+        Optional<UUID> account = Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor);
+        Sql.run(connection, ADD_SPONSOR, id, account.orElse(null));
+        Audit.recordSuccess(connection, actor, action, kind.text() + " " + subject);
+    }
+
+    /** Throws WOULD_LOCK_OUT while providers are the only way in. {@code change} begins the message. */
+    void requireOtherWaysOpen(Connection connection, String change) throws SQLException {
+        if (!isSuspended && Sql.first(connection, IS_ONLY_WAY_IN, row -> true, id).isPresent()) {
+            throw WOULD_LOCK_OUT.because(change + " could lock everybody out; first turn off \"the only way in\"");
+        }
+    }
+
+    /** Throws WOULD_LOCK_OUT if the actor can sign in only through this provider. */
+    void requireOtherWayFor(Connection connection, Audit.Actor actor, String change) throws SQLException {
+        requireOtherWaysOpen(connection, change);
+        if (Sql.first(connection, IS_NEEDED, row -> true, actor.session().orElse(null), kind.text()).isPresent()) {
+            throw WOULD_LOCK_OUT.because(change + " would lock you out, because your account has no password; sign in "
+                    + "as an administrator with a password, or with the admin link");
+        }
+    }
+}

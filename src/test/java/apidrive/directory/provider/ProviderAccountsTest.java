@@ -1,0 +1,218 @@
+package apidrive.directory.provider;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
+import static apidrive.directory.provider.ProviderKind.OIDC;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Document;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.Members;
+import apidrive.directory.account.PasswordSource;
+import apidrive.directory.account.Passwords;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.origin.Reviews;
+import apidrive.directory.secret.MasterKey;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How accounts and groups follow a provider. Runs without a node. */
+class ProviderAccountsTest {
+    private static final String CLIENT = "127.0.0.1/32";
+    private static final String ISSUER = "https://id.example.org";
+    private static final Audit.Actor OPERATOR = new Audit.Actor("operator", CLIENT);
+    private static final Sessions.Device BROWSER = new Sessions.Device(Sessions.Kind.BROWSER, CLIENT, "test");
+    private static final Provider PROVIDER = provider(ISSUER, Optional.empty());
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final Database runner = new Database(database.runner());
+    private final Accounts accounts = new Accounts(runner);
+    private final Providers providers = new Providers(runner, new MasterKey(new byte[32]));
+    private final ProviderAccounts people = new ProviderAccounts(runner);
+    private final ProviderLinks links = new ProviderLinks(runner);
+    private final Passwords passwords = new Passwords(runner, Instant::now, PasswordSource.NONE);
+    private Audit.Actor root;
+
+    @BeforeEach
+    void setUp() {
+        root = localAdministrator("root", OPERATOR);
+        providers.save(PROVIDER, root);
+    }
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void the_first_sign_in_creates_the_account_and_its_groups() {
+        Account ada = admit("1", "Ada@example.org", "/Sales/Europe", "admins", "0b1c2d3e-0000-4000-8000-123456789abc");
+
+        assertThat(ada.name()).isEqualTo("ada");
+        assertThat(ada.isAdministrator()).isTrue();
+        assertThat(accounts.all().filter(Account::isGroup).map(Account::name)).containsExactly("sales-europe");
+        assertThat(accounts.get("sales-europe").members()).containsExactly("ada");
+        assertThat(database.texts("SELECT secret FROM directory.provider")).singleElement().asString()
+                .doesNotContain("hush");
+    }
+
+    @Test
+    void takes_away_only_what_the_provider_has_given() {
+        admit("1", "ada", "sales", "admins");
+        accounts.create(new Accounts.Draft("chess", Optional.empty(), true, false, Optional.empty()), root);
+        new Members(runner).add("chess", "ada", root);
+
+        Account ada = admit("1", "ada", "design");
+
+        assertThat(ada.isAdministrator()).isFalse();
+        assertThat(groupsOf("ada")).containsExactly("chess", "design");
+    }
+
+    @Test
+    void the_subject_identifies_a_person_whose_name_and_address_change() {
+        Account first = admit("1", "ada");
+
+        Account renamed = admit("1", "lovelace");
+        Account successor = admit("2", "ada");
+
+        assertThat(renamed.id()).isEqualTo(first.id());
+        assertThat(renamed.email()).contains("lovelace@example.org");
+        assertThat(successor.name()).isEqualTo("ada2");
+    }
+
+    @Test
+    void an_equal_name_or_address_waits_until_an_administrator_links_it() {
+        accounts.create(Accounts.Draft.person("ada", Optional.empty(), Optional.of("countess@example.org")), root);
+
+        assertThatThrownBy(() -> admit("1", "ada", "sales")).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> admit("2", "countess")).matches(FORBIDDEN::matches);
+        assertThat(links.all(OIDC).map(links::suggestAccount)).containsExactly(Optional.of("ada"), Optional.of("ada"));
+        links.link(OIDC, "2", Optional.empty(), root);
+        assertThat(admit("2", "countess").email()).isEmpty();
+        links.link(OIDC, "1", Optional.of("ada"), root);
+
+        assertThat(groupsOf("ada")).containsExactly("sales");
+        assertThat(admit("1", "ada").name()).isEqualTo("ada");
+        links.unlink(OIDC, "1", root);
+        assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
+    }
+
+    @Test
+    void another_issuer_does_not_get_the_accounts_of_the_first() {
+        admit("1", "ada");
+        Provider other = provider("https://other.example.org", Optional.empty());
+        providers.save(other, root);
+
+        assertThatThrownBy(() -> people.admit(other, new Person(other.issuer(), "1", "ada", Optional.empty(),
+                Optional.empty(), Set.of()), CLIENT)).hasMessageContaining("link it");
+        assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
+    }
+
+    @Test
+    void a_person_without_the_required_group_is_refused_and_loses_the_groups() {
+        Provider strict = provider(ISSUER, Optional.of("staff"));
+        providers.save(strict, root);
+        people.admit(strict, person("1", "ada", "staff", "sales"), CLIENT);
+
+        assertThatThrownBy(() -> people.admit(strict, person("1", "ada", "sales"), CLIENT))
+                .matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> people.admit(strict, person("2", "bob"), CLIENT)).matches(FORBIDDEN::matches);
+        assertThat(groupsOf("ada")).isEmpty();
+        assertThat(accounts.findByName("bob")).isEmpty();
+    }
+
+    @Test
+    void sign_on_never_claims_a_drive() {
+        accounts.delete("root", OPERATOR);
+
+        assertThatThrownBy(() -> admit("1", "ada", "admins")).matches(FORBIDDEN::matches);
+        assertThat(accounts.all()).isEmpty();
+    }
+
+    @Test
+    void the_last_administrator_stays_and_cannot_remove_their_only_way_in() {
+        Audit.Actor ada = actor(people.open(OIDC, admit("1", "ada", "admins"), BROWSER));
+        accounts.delete("root", ada);
+
+        assertThat(admit("1", "ada").isAdministrator()).isTrue();
+        assertThatThrownBy(() -> providers.delete(OIDC, ada)).matches(WOULD_LOCK_OUT::matches);
+        assertThatThrownBy(() -> links.unlink(OIDC, "1", ada)).matches(WOULD_LOCK_OUT::matches);
+        admit("2", "bob", "admins");
+        assertThat(admit("1", "ada").isAdministrator()).isFalse();
+    }
+
+    @Test
+    void a_reset_suspends_a_provider_that_an_intruder_changed_through_another_account() {
+        Audit.Actor owner = localAdministrator("owner", OPERATOR);
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        providers.save(PROVIDER, localAdministrator("helper", victim));
+        accounts.delete("helper", victim);
+        Sessions.Opened intruder = people.open(OIDC, admit("1", "mallory", "admins"), BROWSER);
+
+        passwords.createLink("victim", true, owner);
+
+        assertThat(providers.findActive(OIDC)).isEmpty();
+        assertThat(new Sessions(runner).authenticate(intruder.secret().text())).isEmpty();
+        assertThat(accounts.get("mallory").isAdministrator()).isFalse();
+        assertThatThrownBy(() -> admit("1", "mallory", "admins")).matches(FORBIDDEN::matches);
+        Reviews reviews = new Reviews(runner, null);
+        assertThat(reviews.page(owner.account().orElseThrow(), Long.MAX_VALUE))
+                .anyMatch(item -> item.name().equals(Optional.of("Example")) && item.isSuspended());
+        reviews.keep(Optional.empty(), true, owner);
+        assertThat(providers.findActive(OIDC)).isPresent();
+    }
+
+    @Test
+    void a_reset_of_an_account_removes_the_link_that_an_administrator_made() {
+        accounts.create(Accounts.Draft.person("ada", Optional.empty(), Optional.empty()), root);
+        links.add(OIDC, person("1", "ada"));
+        links.link(OIDC, "1", Optional.of("ada"), root);
+
+        passwords.createLink("ada", true, root);
+
+        assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
+    }
+
+    private Audit.Actor localAdministrator(String name, Audit.Actor creator) {
+        Account account =
+                accounts.create(new Accounts.Draft(name, Optional.empty(), false, true, Optional.empty()), creator);
+        return actor(runner.inTransaction(connection -> ExternalSignIn.open(connection, account, "test", BROWSER)));
+    }
+
+    private static Audit.Actor actor(Sessions.Opened session) {
+        Identity identity = session.identity();
+        return new Audit.Actor(identity.name(), CLIENT, identity.account(), identity.session(), Optional.empty(),
+                true);
+    }
+
+    private Account admit(String subject, String name, String... groups) {
+        return people.admit(PROVIDER, person(subject, name, groups), CLIENT);
+    }
+
+    private List<String> groupsOf(String name) {
+        return accounts.all().filter(group -> group.members().contains(name)).map(Account::name).toList();
+    }
+
+    private static Person person(String subject, String name, String... groups) {
+        return new Person(ISSUER, subject, name, Optional.of(name), Optional.of(name + "@example.org"),
+                Set.of(groups));
+    }
+
+    private static Provider provider(String issuer, Optional<String> required) {
+        return new Provider(OIDC, "Example", issuer, new Document(), Optional.of("hush"),
+                new GroupRules(required, Optional.of("admins"), true, ""));
+    }
+}
