@@ -2,8 +2,8 @@
 
 import { el, meter, svg, table } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
-import { addServer } from '../network/dialogs.js';
-import { host, partColumn, role, spaceUsed, state } from '../network/servers.js';
+import { addServer } from '../servers/dialogs.js';
+import { host, partColumn, role, spaceUsed, state } from '../servers/table.js';
 
 const MAX_SERVERS = 8;
 const MAX_SPACES = 5;

@@ -3,7 +3,7 @@
 import { sentence } from '../../../shared/format.js';
 import { isStorageServer } from '../../directory.js';
 import { ago } from '../../format.js';
-import { runJob } from '../jobs.js';
+import { runJob } from '../diagnostics/jobs.js';
 
 const DUMP_JOB = 'directory-dump';
 const GUIDE = ['What to do', '../docs/operations.html#when-the-directory-is-away'];

@@ -8,10 +8,10 @@ import { el } from '../../dom.js';
 import { bytes, date, plural } from '../../format.js';
 import { icon } from '../../icons.js';
 import { freeDeleted } from '../files.js';
-import { runJob } from '../jobs.js';
-import { missingCopies } from '../network/copies.js';
-import { addServer, forget } from '../network/dialogs.js';
-import { host } from '../network/servers.js';
+import { runJob } from '../diagnostics/jobs.js';
+import { missingCopies } from '../servers/copies.js';
+import { addServer, forget } from '../servers/dialogs.js';
+import { host } from '../servers/table.js';
 import { edit } from '../people/dialogs.js';
 import { directoryAway, directoryWarnings, localProblem } from './directory.js';
 

@@ -4,7 +4,7 @@ import { option } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
-import { changes, settingNote } from '../rules.js';
+import { changes, settingNote } from '../settings/rules.js';
 
 const NO_QUESTION = { fields: [], policy: () => undefined, finish: async () => {} };
 

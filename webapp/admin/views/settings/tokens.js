@@ -1,10 +1,10 @@
 // Tokens for programs, and links for people.
 
-import { button, copyField, field, form, openDialog, option, submit } from '../../shared/forms.js';
-import * as api from '../api.js';
-import { confirmByTyping } from '../confirm.js';
-import { card, el, table } from '../dom.js';
-import { ago, at } from '../format.js';
+import { button, copyField, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import * as api from '../../api.js';
+import { confirmByTyping } from '../../confirm.js';
+import { card, el, table } from '../../dom.js';
+import { ago, at } from '../../format.js';
 
 export const access = {
   title: 'Access',

@@ -1,9 +1,9 @@
 // Who may use the drive. The choices are in the directory, so they apply to all servers.
 
-import { field, form, option, submit } from '../../shared/forms.js';
-import * as api from '../api.js';
-import { el, head } from '../dom.js';
-import { GB } from '../format.js';
+import { field, form, option, submit } from '../../../shared/forms.js';
+import * as api from '../../api.js';
+import { el, head } from '../../dom.js';
+import { GB } from '../../format.js';
 
 const OLDER_PROTOCOLS = [
   ['sos', 'SOS', 'Any client that may store can also replace blobs.'],

@@ -4,7 +4,7 @@
 import { el, svg, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
 import { count, plural } from '../../format.js';
-import { host } from './servers.js';
+import { host } from '../servers/table.js';
 
 const WIDE = 64; // cells per row
 const NARROW = 32;

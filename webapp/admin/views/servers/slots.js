@@ -1,9 +1,9 @@
 // The slots of this server, when their chunks expire, and the small files that take none.
 
-import * as api from '../api.js';
-import { lacksDirectory } from '../directory.js';
-import { card, el, head, meter, svg, table } from '../dom.js';
-import { bytes, count, dayOf, percent, plural, SLOT_BYTES, span } from '../format.js';
+import * as api from '../../api.js';
+import { lacksDirectory } from '../../directory.js';
+import { card, el, head, meter, svg, table } from '../../dom.js';
+import { bytes, count, dayOf, percent, plural, SLOT_BYTES, span } from '../../format.js';
 
 const CELLS = 400;
 const CELLS_PER_ROW = 50;

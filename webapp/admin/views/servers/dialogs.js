@@ -4,7 +4,7 @@ import { button, copyField, form, openDialog, option, submit } from '../../../sh
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
-import { host } from './servers.js';
+import { host } from './table.js';
 
 export function addServer() {
   const dialog = openDialog('Add a server');

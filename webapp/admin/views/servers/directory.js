@@ -5,7 +5,7 @@ import * as api from '../../api.js';
 import { isStorageServer, withCommands } from '../../directory.js';
 import { el } from '../../dom.js';
 import { at, date } from '../../format.js';
-import { host } from './servers.js';
+import { host } from './table.js';
 
 const DAY = 86_400_000; // ms
 const minute = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });

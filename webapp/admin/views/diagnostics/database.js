@@ -1,8 +1,8 @@
 // The database's size, connections, expiry partitions and statements.
 
-import * as api from '../api.js';
-import { card, el, facts, head, table, tableCard } from '../dom.js';
-import { ago, at, bytes, count, ms, plural } from '../format.js';
+import * as api from '../../api.js';
+import { card, el, facts, head, table, tableCard } from '../../dom.js';
+import { ago, at, bytes, count, ms, plural } from '../../format.js';
 
 export const database = {
   title: 'Database',

@@ -1,10 +1,10 @@
 // The chunks of this node, paged by id.
 
-import * as api from '../api.js';
-import { confirmByTyping } from '../confirm.js';
-import { card, el, head, table } from '../dom.js';
-import { ago, at, bytes, dayOf } from '../format.js';
-import { rowMenu } from '../menu.js';
+import * as api from '../../api.js';
+import { confirmByTyping } from '../../confirm.js';
+import { card, el, head, table } from '../../dom.js';
+import { ago, at, bytes, dayOf } from '../../format.js';
+import { rowMenu } from '../../menu.js';
 
 const ROWS = 50;
 const CONFIRM_CHARS = 8; // characters of an id that must be typed to block it

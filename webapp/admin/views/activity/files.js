@@ -1,8 +1,8 @@
 // Searches and exports the log of changes: who did what with which file, and when.
 
-import * as api from '../api.js';
-import { card, el, table } from '../dom.js';
-import { at } from '../format.js';
+import * as api from '../../api.js';
+import { card, el, table } from '../../dom.js';
+import { at } from '../../format.js';
 
 const ROWS = 50;
 const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on

@@ -1,9 +1,9 @@
 // Live charts of this WAR's activity in the last hour.
 
-import * as api from '../api.js';
-import { chart, draw } from '../charts.js';
-import { card, el, figure, head } from '../dom.js';
-import { ms, rate } from '../format.js';
+import * as api from '../../api.js';
+import { chart, draw } from '../../charts.js';
+import { card, el, figure, head } from '../../dom.js';
+import { ms, rate } from '../../format.js';
 
 const MAX_SAMPLES = 720; // samples, five seconds apart
 const CHARTS = [

@@ -1,8 +1,8 @@
 // The effective settings by subject, and the source of each.
 
-import { option } from '../../shared/forms.js';
-import * as api from '../api.js';
-import { card, el, head } from '../dom.js';
+import { option } from '../../../shared/forms.js';
+import * as api from '../../api.js';
+import { card, el, head } from '../../dom.js';
 
 const PREFIX = 'APIDRIVE_';
 const ORIGINS = { option: 'option', environment: 'environment', file: 'properties file' };

@@ -1,9 +1,9 @@
 // The background jobs of this node.
 
-import * as api from '../api.js';
-import { card, el, head, table } from '../dom.js';
-import { ago, at, count, ms } from '../format.js';
-import { host } from './network/servers.js';
+import * as api from '../../api.js';
+import { card, el, head, table } from '../../dom.js';
+import { ago, at, count, ms } from '../../format.js';
+import { host } from '../servers/table.js';
 
 const REFRESH_MS = 5_000;
 

@@ -1,10 +1,10 @@
 // What clients have stored without signing in, by address, and its removal.
 
-import * as api from '../api.js';
-import { confirmByTyping } from '../confirm.js';
-import { lacksDirectory } from '../directory.js';
-import { card, el, table } from '../dom.js';
-import { bytes, count, plural } from '../format.js';
+import * as api from '../../api.js';
+import { confirmByTyping } from '../../confirm.js';
+import { lacksDirectory } from '../../directory.js';
+import { card, el, table } from '../../dom.js';
+import { bytes, count, plural } from '../../format.js';
 
 const TITLE = 'Stored without signing in';
 

@@ -2,7 +2,7 @@
 
 import { el, facts } from '../../dom.js';
 import { at, count, plural } from '../../format.js';
-import { state } from './servers.js';
+import { state } from './table.js';
 
 const CHOICES = [
   ['active', 'Active', 'It accepts new chunks and stores its share of them.'],

@@ -1,10 +1,10 @@
 // The read-only logs: of administrators' actions, and under #audit/files that of changes.
 
-import * as api from '../api.js';
-import { card, el, head, table } from '../dom.js';
-import { at } from '../format.js';
-import { changesCard } from './changes.js';
-import { host } from './network/servers.js';
+import * as api from '../../api.js';
+import { card, el, head, table } from '../../dom.js';
+import { at } from '../../format.js';
+import { changesCard } from './files.js';
+import { host } from '../servers/table.js';
 
 const ROWS = 50;
 const LOGS = { '': 'Administration', files: 'Files' };

@@ -1,7 +1,7 @@
 // One object of the network, found by its root or a hash of its bytes. The address names it: #objects/{root or hash}
 
-import { card, el, head } from '../dom.js';
-import { objectDetails } from './objects/details.js';
+import { card, el, head } from '../../dom.js';
+import { objectDetails } from './object-details.js';
 
 export const objects = {
   title: 'Objects',

@@ -1,14 +1,14 @@
 // The copies of each partition, and the jobs that repair them: heal, sync and scrub.
 
-import * as api from '../api.js';
-import { card, el, onAction } from '../dom.js';
-import { morphChildren } from '../morph.js';
-import { poll } from '../../shared/poll.js';
-import { pollStatus } from '../poll-status.js';
-import { count, plural } from '../format.js';
-import { fetchServers } from './network/members.js';
-import { Partitions } from './network/partitions.js';
-import { comparisons, healing, queue, scrubbing } from './network/repair.js';
+import * as api from '../../api.js';
+import { card, el, onAction } from '../../dom.js';
+import { morphChildren } from '../../morph.js';
+import { poll } from '../../../shared/poll.js';
+import { pollStatus } from '../../poll-status.js';
+import { count, plural } from '../../format.js';
+import { fetchServers } from '../servers/members.js';
+import { Partitions } from './partitions.js';
+import { comparisons, healing, queue, scrubbing } from './repair-state.js';
 
 const POLL_MS = 2_000;
 const SLOW_POLL_MS = 10_000;

@@ -2,7 +2,7 @@
 
 import { el } from '../../dom.js';
 import { count, date, plural } from '../../format.js';
-import { host } from './servers.js';
+import { host } from './table.js';
 
 /** Builds the card from the response of `network/unreachable-owners`; returns null if that is empty. */
 export function silentCard(owners, isClosed) {

@@ -2,7 +2,7 @@
 
 import { el, facts, table } from '../../dom.js';
 import { ago, at, bytes, count, rate, plural, span } from '../../format.js';
-import { host } from './servers.js';
+import { host } from '../servers/table.js';
 
 const ID_CHARS = 13; // characters of an id that are shown
 const MAX_SYNC_ROWS = 50;

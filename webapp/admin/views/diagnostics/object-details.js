@@ -4,7 +4,7 @@ import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, facts } from '../../dom.js';
 import { at, bytes, count } from '../../format.js';
-import { copies } from './copies.js';
+import { copies } from './object-copies.js';
 
 const CONFIRM_CHARS = 8; // characters of a root that must be typed to delete or block its object
 

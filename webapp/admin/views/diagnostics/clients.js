@@ -1,8 +1,8 @@
 // The usage and the limit of each client address.
 
-import * as api from '../api.js';
-import { card, el, head, table } from '../dom.js';
-import { at, count } from '../format.js';
+import * as api from '../../api.js';
+import { card, el, head, table } from '../../dom.js';
+import { at, count } from '../../format.js';
 import { strangersCard } from './strangers.js';
 
 export const clients = {
