@@ -2,7 +2,7 @@
 
 import { sentence } from '../shared/format.js';
 import { DriveUnavailable } from '../shared/http.js';
-import { card, el, head } from './dom.js';
+import { card, el } from './dom.js';
 
 const MISDIRECTED = 421; // the answer of a storage server
 const byId = (id) => document.getElementById(id);
@@ -36,6 +36,6 @@ export function showSignInForms(directory, refusal) {
 }
 
 /** The content of a view that cannot be shown without the directory. */
-export const viewWithoutDirectory = (title, error) => [head(title),
+export const needsDirectory = (error) =>
   card('This needs the directory', el('p', {}, withCommands(sentence(error.detail ?? error.message))),
-    el('p', {}, el('a', { href: '#overview' }, 'Show the state of this server')))];
+    el('p', {}, el('a', { href: '#overview' }, 'Show the state of this server')));

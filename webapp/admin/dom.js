@@ -50,6 +50,9 @@ export function head(title, hint) {
   return el('div', { class: 'head' }, el('h1', {}, title), hint ? el('p', {}, hint) : null);
 }
 
+/** The first line of a section: what it shows, and beside that a button or a status. */
+export const intro = (text, beside) => el('div', { class: 'head intro' }, el('p', {}, text), beside);
+
 export function card(title, ...children) {
   return el('section', { class: 'card' }, title ? el('h2', {}, title) : null, ...children);
 }

@@ -3,41 +3,29 @@
 import { DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
 import { missingDirectory, signIn } from '../shared/session.js';
 import * as api from './api.js';
-import { isStorageServer, lacksDirectory, showSignInForms, viewWithoutDirectory } from './directory.js';
-import { el } from './dom.js';
+import { isStorageServer, lacksDirectory, needsDirectory, showSignInForms } from './directory.js';
+import { el, head } from './dom.js';
 import { icon } from './icons.js';
-import { overview } from './views/overview.js';
-import { network } from './views/servers.js';
-import { partitions } from './views/diagnostics/repair.js';
-import { rules } from './views/settings/rules.js';
-import { shares } from './views/shares.js';
-import { slots } from './views/servers/slots.js';
-import { activity } from './views/diagnostics/requests.js';
-import { jobs } from './views/diagnostics/jobs.js';
-import { clients } from './views/diagnostics/clients.js';
+import { locate } from './sections.js';
+import { activity } from './views/activity.js';
+import { diagnostics } from './views/diagnostics.js';
 import { files } from './views/files.js';
+import { overview } from './views/overview.js';
 import { people } from './views/people.js';
 import { createOwnAccount } from './views/people/dialogs.js';
-import { objects } from './views/diagnostics/objects.js';
-import { chunks } from './views/diagnostics/chunks.js';
-import { database } from './views/diagnostics/database.js';
-import { settings } from './views/settings/server.js';
-import { audit } from './views/activity/administration.js';
-import { access } from './views/settings/tokens.js';
+import { servers } from './views/servers.js';
+import { settings } from './views/settings.js';
+import { shares } from './views/shares.js';
 
-const MAIN_VIEWS = { overview, files, people, shares, rules, network, activity };
-const INTERNALS = { slots, chunks, objects, partitions, clients, jobs, database, settings, access, audit };
-const VIEWS = { ...MAIN_VIEWS, ...INTERNALS };
+const VIEWS = { overview, people, files, shares, servers, activity, settings, diagnostics };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
 let lacksAccount = false;
 let closeView = () => {};
 let latestRender = 0; // views shown so far
 
-for (const [id, views] of [['main-tabs', MAIN_VIEWS], ['internal-tabs', INTERNALS]]) {
-  byId(id).append(...Object.entries(views).map(([name, view]) =>
-    el('li', {}, el('a', { href: `#${name}` }, view.icon && icon(view.icon), view.title))));
-}
+byId('tabs').append(...Object.entries(VIEWS).map(([name, view]) =>
+  el('li', {}, el('a', { href: `#${name}` }, icon(view.icon), view.title))));
 byId('own-url').textContent = new URL('..', location.href).href.slice(0, -1);
 byId('skip').addEventListener('click', (event) => {
   event.preventDefault(); // the fragment names the view
@@ -143,7 +131,7 @@ async function show() {
   const render = ++latestRender;
   const [wanted] = location.hash.slice(1).split('/', 1);
   const name = Object.hasOwn(VIEWS, wanted) ? wanted : 'overview';
-  const place = location.hash.slice(wanted.length + 2);
+  const { content, place, title, header } = locate(name, VIEWS[name], location.hash.slice(wanted.length + 2));
   delete document.documentElement.dataset.ready;
   closeView();
   closeView = () => {};
@@ -155,17 +143,15 @@ async function show() {
       link.removeAttribute('aria-current');
     }
   }
-  document.title = `${VIEWS[name].title} · API Drive`;
+  document.title = `${title} · API Drive`;
   notify('');
   suggestAccount();
   const view = el('div', { 'aria-busy': 'true' });
-  if (byId('view').contains(document.activeElement)) {
-    byId('content').focus({ preventScroll: true });
-  }
-  byId('view').replaceChildren(view);
+  replaceView(header, view);
   await attempt(async () => {
     const tools = { attempt, notify, reload: show, place, leave: () => showSignIn('') };
-    const close = (await VIEWS[name].show(view, tools).catch((error) => explain(error, name, view))) ?? (() => {});
+    const close = (await content.show(view, tools).catch((error) => explain(error, view, !header && head(title))))
+      ?? (() => {});
     if (render === latestRender) {
       closeView = close;
     } else {
@@ -178,12 +164,23 @@ async function show() {
   }
 }
 
+/** The focus stays in the tabs of a view if it was there, and otherwise goes to the start of the new view. */
+function replaceView(header, view) {
+  const focused = byId('view').contains(document.activeElement) ? document.activeElement : null;
+  byId('view').replaceChildren(header ?? '', view);
+  const tab = header?.querySelector('[aria-current]');
+  tab?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  if (focused) {
+    ((focused.closest('.sections') && tab) || byId('content')).focus({ preventScroll: true });
+  }
+}
+
 /** Says in `view` that it needs the directory, and tries again later; rethrows any other error. */
-function explain(error, name, view) {
+function explain(error, view, heading) {
   if (!lacksDirectory(error)) {
     throw error;
   }
-  view.replaceChildren(...viewWithoutDirectory(VIEWS[name].title, error));
+  view.replaceChildren(heading || '', needsDirectory(error));
   const timer = setInterval(async () => (await missingDirectory()) || (view.isConnected && show()), RETRY_PAUSE);
   return () => clearInterval(timer);
 }

@@ -98,8 +98,8 @@ async function showFolder(view, place, attempt, notify) {
       { title: 'Changed', kind: 'nowrap spread', cell: (entry) => date(entry.ModifiedAt) },
       { title: 'Actions', spoken: true, kind: 'actions', cell: (entry) => [
         entry.Root
-          ? el('a', { class: 'spread', href: `#objects/${entry.Root}`, 'aria-label': `Copies of ${entry.Name}` },
-            'Copies') : null,
+          ? el('a', { class: 'spread', href: `#diagnostics/objects/${entry.Root}`,
+            'aria-label': `Copies of ${entry.Name}` }, 'Copies') : null,
         el('button', { class: 'small quiet danger', type: 'button', 'aria-label': `Delete ${entry.Name}`,
           click: () => drop(entry) }, 'Delete')]
         .filter((part) => part) },

@@ -1,4 +1,4 @@
-// The overview: the state of the drive in one line, what needs attention, then servers, spaces and activity.
+// The overview: the state of the drive in one line, what needs attention, then servers, spaces and requests.
 
 import { unreachable } from '../../shared/http.js';
 import * as api from '../api.js';
@@ -9,7 +9,7 @@ import { poll } from '../../shared/poll.js';
 import { bytes, plural } from '../format.js';
 import { recentFailover } from './servers/directory.js';
 import { fetchServers } from './servers/members.js';
-import { activityCard, serversCard, spacesCard } from './overview/cards.js';
+import { requestsCard, serversCard, spacesCard } from './overview/cards.js';
 import { masterKeyCard } from './overview/master-key.js';
 import { problemItem, problemsOf } from './overview/problems.js';
 
@@ -66,7 +66,7 @@ export const overview = {
         known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
         known.servers ? serversCard(known.servers, known.directory) : null,
         el('div', { class: 'grid wide', 'data-key': 'more' },
-          known.spaces && spacesCard(known.spaces), known.samples && activityCard(known.samples))]);
+          known.spaces && spacesCard(known.spaces), known.samples && requestsCard(known.samples))]);
     };
     const loads = Object.fromEntries(names.map((name) => [name, load(name)]));
     const patience = new Promise((resolve) => {
@@ -117,5 +117,5 @@ function safetyLines(directory) {
     : directory.State === 'up' && directory.Summary;
   const failover = recentFailover(directory);
   return text ? el('div', { class: 'names', 'data-key': 'names' }, el('p', {}, withCommands(text)),
-    failover && el('p', {}, failover, ' ', el('a', { href: '#network' }, 'All failovers'))) : null;
+    failover && el('p', {}, failover, ' ', el('a', { href: '#servers' }, 'All failovers'))) : null;
 }

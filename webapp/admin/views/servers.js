@@ -1,4 +1,4 @@
-// The servers of the network, and the state of this one.
+// The servers of the network with their slots, and the state of this one.
 
 import * as api from '../api.js';
 import { card, el, onAction } from '../dom.js';
@@ -11,22 +11,23 @@ import { addServer, forget } from './servers/dialogs.js';
 import { directoryCard } from './servers/directory.js';
 import { countServers, fetchServers } from './servers/members.js';
 import { joinForm, ownState } from './servers/own.js';
-import { Servers } from './servers/table.js';
+import { slotCards } from './servers/slots.js';
+import { ServerTable } from './servers/table.js';
 import { silentCard } from './servers/unreachable-owners.js';
 
 const POLL_MS = 2_000;
 const SLOW_POLL_MS = 10_000;
 
-export const network = {
+export const servers = {
   title: 'Servers',
   icon: 'server',
   async show(view, tools) {
     const { attempt, notify } = tools;
     const node = await api.get('node');
-    const servers = new Servers(() => attempt(refresh));
+    const table = new ServerTable(() => attempt(refresh));
     const { status, onEnd } = pollStatus(attempt);
     const box = { copies: el('div'), silent: el('div'), count: el('h2'), servers: el('div'), directory: el('div'),
-      state: el('div') };
+      state: el('div'), slots: el('div') };
     let known = new Map(); // servers by their id
     let list = { servers: [], next: null };
     let risk = { Servers: [] };
@@ -35,17 +36,17 @@ export const network = {
     /** Reloads the values that change every second. */
     const refresh = async () => {
       const [here, repair, directory] = await Promise.all(
-        [api.get('network'), api.get('network/repair'), api.get('directory'), servers.load()])
+        [api.get('network'), api.get('network/repair'), api.get('directory'), table.load()])
         .catch((error) => {
           morphChildren(box.copies, [copiesUnknown(error)]);
           throw error;
         });
-      servers.rows.forEach((server) => known.set(server.Id, server));
-      list = servers.isAll ? { servers: servers.rows, next: null }
+      table.rows.forEach((server) => known.set(server.Id, server));
+      list = table.isAll ? { servers: table.rows, next: null }
         : { ...list, servers: list.servers.map(({ Id }) => known.get(Id)) };
       morphChildren(box.copies, [copiesCard(repair.Copies, here.Members)]);
       morphChildren(box.count, [countServers(list, here)]);
-      morphChildren(box.servers, servers.draw(node.Id, risk.Servers, directory));
+      morphChildren(box.servers, table.draw(node.Id, risk.Servers, directory));
       morphChildren(box.directory, [directoryCard(directory, tools)]);
       mostLeft = repair.Drain.Draining ? Math.max(mostLeft, repair.Drain.Left) : 0;
       morphChildren(box.state, ownState(here, node, repair.Drain, mostLeft));
@@ -62,7 +63,7 @@ export const network = {
     };
 
     const turnPage = (forward) => {
-      servers.turn(forward);
+      table.turn(forward);
       return refresh();
     };
     const join = (urls) => attempt(async () => {
@@ -82,7 +83,7 @@ export const network = {
         await refresh();
         notify(`This server is ${state}. The other servers will know within seconds.`);
       },
-      forget: ({ id }) => forget(servers.rows.find((server) => server.Id === id), tools),
+      forget: ({ id }) => forget(table.rows.find((server) => server.Id === id), tools),
       'page-next': () => turnPage(true),
       'page-back': () => turnPage(false),
     });
@@ -92,15 +93,17 @@ export const network = {
       box.silent,
       card('', el('div', { class: 'head' }, box.count,
         el('button', { class: 'button', type: 'button', click: addServer }, 'Add a server')),
-      servers.filter, box.servers),
+      table.filter, box.servers),
       box.directory,
       el('div', { class: 'grid wide' },
         card('This server', box.state),
         card('Join a network',
           el('p', { class: 'hint' }, 'One reachable server is enough: it provides the list of all the others.'),
-          joinForm(join))));
+          joinForm(join))),
+      box.slots);
     await attempt(refreshRisk);
     await attempt(refresh);
+    await attempt(async () => box.slots.replaceChildren(...await slotCards()));
     const stops = [poll(refresh, POLL_MS, onEnd('often')), poll(refreshRisk, SLOW_POLL_MS, onEnd('seldom'))];
     return () => stops.forEach((stop) => stop());
   },

@@ -1,30 +1,20 @@
-// The read-only logs: of administrators' actions, and under #audit/files that of changes.
+// The audit log: what administrators did, and what happened to accounts.
 
 import * as api from '../../api.js';
-import { card, el, head, table } from '../../dom.js';
+import { card, el, intro, table } from '../../dom.js';
 import { at } from '../../format.js';
-import { changesCard } from './files.js';
 import { host } from '../servers/table.js';
 
 const ROWS = 50;
-const LOGS = { '': 'Administration', files: 'Files' };
 
-const tabs = (current) => el('nav', { class: 'log-tabs', 'aria-label': 'Logs' }, Object.entries(LOGS)
-  .map(([place, title]) => el('a', { href: `#audit/${place}`, 'aria-current': place === current && 'page' }, title)));
-
-export const audit = {
-  title: 'Audit',
-  async show(view, { attempt, place }) {
-    if (place === 'files') {
-      view.replaceChildren(head('Audit', 'Changes of files, and what administrators read of other people’s files'),
-        tabs(place), await changesCard(attempt));
-      return;
-    }
+export const administration = {
+  title: 'Audit log',
+  async show(view, { attempt }) {
     const rows = await api.get(`audit?limit=${ROWS}`);
     const box = card('');
     let isLast = rows.length < ROWS;
     const draw = () => box.replaceChildren(
-      table('Audit', [
+      table('Audit log', [
         { title: 'When', kind: 'nowrap', cell: (row) => at(row.At) },
         { title: 'Who', cell: (row) => row.Actor },
         { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
@@ -43,7 +33,7 @@ export const audit = {
       rows.push(...older);
       draw();
     });
-    view.replaceChildren(head('Audit', 'Entries cannot be changed or deleted'), tabs(''), box);
+    view.replaceChildren(intro('What was done with accounts, settings and servers. Entries cannot be changed.'), box);
     draw();
   },
 };

@@ -1,7 +1,7 @@
 // Searches and exports the log of changes: who did what with which file, and when.
 
 import * as api from '../../api.js';
-import { card, el, table } from '../../dom.js';
+import { card, el, intro, table } from '../../dom.js';
 import { at } from '../../format.js';
 
 const ROWS = 50;
@@ -19,8 +19,16 @@ const COLUMNS = [
     el('p', { class: 'hint' }, row.OldPath === null ? row.Detail : `from ${row.OldPath}`)] },
 ];
 
+export const files = {
+  title: 'Changes of files',
+  async show(view, { attempt }) {
+    view.replaceChildren(intro('Who changed which file, and what administrators read of other people’s files.'),
+      await changesCard(attempt));
+  },
+};
+
 /** Returns the card with the form and its results, once the newest rows are in it. */
-export async function changesCard(attempt) {
+async function changesCard(attempt) {
   const field = (label, name, type) => el('label', {}, label, el('input', { name, type, autocapitalize: 'none' }));
   const download = el('a', { class: 'button quiet', download: true }, 'Export as CSV');
   const results = el('div');

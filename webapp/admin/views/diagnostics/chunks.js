@@ -2,7 +2,7 @@
 
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
-import { card, el, head, table } from '../../dom.js';
+import { card, el, intro, table } from '../../dom.js';
 import { ago, at, bytes, dayOf } from '../../format.js';
 import { rowMenu } from '../../menu.js';
 
@@ -85,7 +85,7 @@ export const chunks = {
           el('button', { class: 'quiet', type: 'button',
             click: () => attempt(() => loadBlocked(found.Next)) }, 'Next')));
     };
-    view.replaceChildren(head('Chunks', 'Sorted by id'),
+    view.replaceChildren(intro('The chunks on this server, sorted by id.'),
       card('', el('form', { class: 'row', role: 'search', submit: (event) => {
         event.preventDefault();
         pages = [''];

@@ -1,7 +1,7 @@
 // The usage and the limit of each client address.
 
 import * as api from '../../api.js';
-import { card, el, head, table } from '../../dom.js';
+import { card, el, intro, table } from '../../dom.js';
 import { at, count } from '../../format.js';
 import { strangersCard } from './strangers.js';
 
@@ -28,7 +28,7 @@ export const clients = {
       }
     };
     view.replaceChildren(
-      head('Clients'),
+      intro('What each address stores, and its limits.'),
       strangers,
       card('Top clients',
         el('p', { class: 'hint' },

@@ -1,7 +1,7 @@
 // The database's size, connections, expiry partitions and statements.
 
 import * as api from '../../api.js';
-import { card, el, facts, head, table, tableCard } from '../../dom.js';
+import { card, el, facts, intro, table, tableCard } from '../../dom.js';
 import { ago, at, bytes, count, ms, plural } from '../../format.js';
 
 export const database = {
@@ -12,7 +12,7 @@ export const database = {
     const filled = found.Partitions.filter((row) => !row.IsEmpty);
     const empty = found.Partitions.length - filled.length;
     view.replaceChildren(
-      head('Database', `PostgreSQL ${found.Version}, ${bytes(found.Bytes)}`),
+      intro(`The database of this server runs on PostgreSQL ${found.Version}.`),
       el('div', { class: 'grid wide' },
         card('Server',
           facts([['Size of this database', bytes(found.Bytes)],

@@ -1,7 +1,7 @@
 // The background jobs of this node.
 
 import * as api from '../../api.js';
-import { card, el, head, table } from '../../dom.js';
+import { card, el, intro, table } from '../../dom.js';
 import { ago, at, count, ms } from '../../format.js';
 import { host } from '../servers/table.js';
 
@@ -11,7 +11,7 @@ export const jobs = {
   title: 'Jobs',
   async show(view, { attempt, notify }) {
     const box = card('');
-    view.replaceChildren(head('Jobs', 'Background work of this server, done in small steps'), box);
+    view.replaceChildren(intro('Background work of this server, done in small steps.'), box);
     const refresh = async () => {
       const list = await api.get('jobs');
       box.replaceChildren(table('Jobs', [

@@ -1,6 +1,6 @@
-// One object of the network, found by its root or a hash of its bytes. The address names it: #objects/{root or hash}
+// One object of the network, found by its root or a hash of its bytes, which ends the address of the page.
 
-import { card, el, head } from '../../dom.js';
+import { card, el, intro } from '../../dom.js';
 import { objectDetails } from './object-details.js';
 
 export const objects = {
@@ -11,7 +11,7 @@ export const objects = {
     const box = el('div', {});
     const search = (event) => {
       event.preventDefault();
-      const address = `#objects/${encodeURIComponent(id.value.trim())}`;
+      const address = `#diagnostics/objects/${encodeURIComponent(id.value.trim())}`;
       if (location.hash === address) {
         reload();
       } else {
@@ -19,16 +19,14 @@ export const objects = {
       }
     };
     const close = () => {
-      history.replaceState(null, '', '#objects');
+      history.replaceState(null, '', '#diagnostics/objects');
       id.value = '';
       box.replaceChildren();
     };
-    view.replaceChildren(head('Objects', 'On all servers'), card('',
+    view.replaceChildren(intro('An object is the content of a file or of an upload, on any server.'), card('',
       el('form', { class: 'row', role: 'search', submit: search },
         el('label', {}, 'Root or hash', id), el('button', { type: 'submit' }, 'Find')),
-      el('p', { class: 'hint' }, 'An object is the content of a file or of an upload. '
-        + 'Find it by its root, SHA-1, SHA-256 or SHA-512. '
-        + 'To find a file by its name, open ',
+      el('p', { class: 'hint' }, 'Find it by its root, SHA-1, SHA-256 or SHA-512. To find a file by its name, open ',
         el('a', { href: '#files' }, 'Files'), '.')), box);
     if (place) {
       box.replaceChildren(await objectDetails(place, { attempt, notify, close, isShown: () => box.isConnected }));

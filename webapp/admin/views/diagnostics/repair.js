@@ -1,7 +1,7 @@
 // The copies of each partition, and the jobs that repair them: heal, sync and scrub.
 
 import * as api from '../../api.js';
-import { card, el, onAction } from '../../dom.js';
+import { card, el, intro, onAction } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
 import { poll } from '../../../shared/poll.js';
 import { pollStatus } from '../../poll-status.js';
@@ -14,8 +14,8 @@ const POLL_MS = 2_000;
 const SLOW_POLL_MS = 10_000;
 const ROWS = 20; // per page of the heal queue
 
-export const partitions = {
-  title: 'Partitions',
+export const repair = {
+  title: 'Repair',
   async show(view, { attempt, notify }) {
     const own = (await api.get('network')).Id;
     const grid = new Partitions(own);
@@ -31,14 +31,14 @@ export const partitions = {
 
     /** Reloads the values that change every second. */
     const refresh = async () => {
-      const [repair, jobs, needs] = await Promise.all([api.get('network/repair'), api.get('jobs'),
+      const [found, jobs, needs] = await Promise.all([api.get('network/repair'), api.get('jobs'),
         api.get(`network/heal?limit=${ROWS}&failing=${failing.checked}&after=${after}`)]);
       const job = (name) => jobs.find((one) => one.Name === name);
-      queueCard.hidden = repair.Heal.Copies === 0 && needs.Hints.length === 0;
-      morphChildren(box.healing, healing(repair, risk));
+      queueCard.hidden = found.Heal.Copies === 0 && needs.Hints.length === 0;
+      morphChildren(box.healing, healing(found, risk));
       morphChildren(box.queue, queue(needs, known, own, after === ''));
-      morphChildren(box.sync, comparisons(repair, job('sync'), known, own));
-      morphChildren(box.scrub, scrubbing(repair, job('scrub')));
+      morphChildren(box.sync, comparisons(found, job('sync'), known, own));
+      morphChildren(box.scrub, scrubbing(found, job('scrub')));
     };
 
     /** Reloads the replication status, which takes the server longer to compute. */
@@ -69,7 +69,7 @@ export const partitions = {
     const button = (action, text) => el('div', { class: 'row end' },
       el('button', { class: 'quiet small', type: 'button', 'data-do': action }, text));
     view.append(
-      el('div', { class: 'head' }, el('h1', {}, 'Partitions'), status),
+      intro('How this server finds and replaces missing and damaged copies.', status),
       card('', box.complete, el('p', { class: 'hint' },
         'Chunks are grouped into partitions by the start of their id. '
         + 'The fill level of a cell shows how many copies are known to be complete: '

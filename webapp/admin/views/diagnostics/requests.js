@@ -1,8 +1,8 @@
-// Live charts of this WAR's activity in the last hour.
+// Live charts of this server's requests in the last hour.
 
 import * as api from '../../api.js';
 import { chart, draw } from '../../charts.js';
-import { card, el, figure, head } from '../../dom.js';
+import { card, el, figure, intro } from '../../dom.js';
 import { ms, rate } from '../../format.js';
 
 const MAX_SAMPLES = 720; // samples, five seconds apart
@@ -18,9 +18,8 @@ const CHARTS = [
     [['refused (4xx)', '--soon', (s) => s.Refusals], ['failed (5xx)', '--bad', (s) => s.Failures]]],
 ];
 
-export const activity = {
-  title: 'Activity',
-  icon: 'activity',
+export const requests = {
+  title: 'Requests',
   async show(view) {
     const samples = await api.get('history');
     const state = el('span', { class: 'pill', role: 'status' }, 'live');
@@ -31,9 +30,8 @@ export const activity = {
       charts.push([canvas, unit, lines.map(([label, colour, value]) => ({ label, colour, value }))]);
       return card(title, el('div', { class: 'chart' }, canvas));
     });
-    const title = head('Activity', 'The last hour, every five seconds');
-    title.append(state);
-    view.replaceChildren(title, now, el('div', { class: 'grid wide' }, ...cards));
+    view.replaceChildren(intro('The last hour on this server, measured every five seconds.', state), now,
+      el('div', { class: 'grid wide' }, ...cards));
     const drawn = charts.map(([canvas, unit, lines]) => chart(canvas, unit, lines));
     const refresh = () => {
       const shown = samples.slice(-MAX_SAMPLES);

@@ -16,13 +16,13 @@ export function serversCard(servers, directory) {
   return summary('Servers', el('button', { class: 'button', type: 'button', click: addServer }, 'Add a server'),
     table('Servers', [
       { title: 'Name', cell: ({ Url, Zone }) => el('div', { class: 'named' }, el('div', {},
-        el('a', { href: '#network' }, host(Url)), ' ', Zone !== 'default' && el('span', { class: 'soft' }, Zone))) },
+        el('a', { href: '#servers' }, host(Url)), ' ', Zone !== 'default' && el('span', { class: 'soft' }, Zone))) },
       { title: 'Role', has: () => servers.length > 1, cell: (server) => role(server, directory) },
       ...(servers.length > 1 ? [partColumn(directory)] : []),
       { title: 'State', cell: (server) => state(server.State) },
       { title: 'Space used', kind: 'half', cell: (server) => spaceUsed(server.Slots) },
     ], sorted.slice(0, MAX_SERVERS), '', (server) => server.Id),
-    servers.length > MAX_SERVERS && el('p', {}, el('a', { href: '#network' }, 'All servers')));
+    servers.length > MAX_SERVERS && el('p', {}, el('a', { href: '#servers' }, 'All servers')));
 }
 
 export function spacesCard(spaces) {
@@ -37,10 +37,10 @@ export function spacesCard(spaces) {
     ], used.slice(0, MAX_SPACES), '', (space) => space.Name));
 }
 
-export function activityCard(samples) {
+export function requestsCard(samples) {
   const charts = [['Stored', 'Stores'], ['Read', 'Retrieves']]
     .map(([label, member]) => spark(label, samples.slice(-SAMPLES).map((sample) => sample[member]))).filter(Boolean);
-  return charts.length > 0 && summary('Last hour', el('a', { href: '#activity' }, 'All activity'), charts);
+  return charts.length > 0 && summary('Last hour', el('a', { href: '#diagnostics/requests' }, 'All charts'), charts);
 }
 
 /** A small chart of recent chunks per second, with the total number of chunks; false if the total is 0. */

@@ -21,6 +21,7 @@ const FAILED_SAMPLES = 6; // a busy server refuses requests now and then, and cl
 const PUBLIC_SPACES = ['public', 'sos', 'dtfc', 'hifadhi']; // they have no account
 const NAMED_STORES = 3;
 const STORAGE_GUIDE = [['What to do', '../docs/storage.html#when-a-store-fails']];
+const REPAIRS = ['Show repairs', '#diagnostics/repair'];
 const list = new Intl.ListFormat('en-GB');
 
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
@@ -80,7 +81,7 @@ const damaged = (chunks) => ({
   key: 'damaged', state: 'damaged data', title: `${plural(chunks, 'chunk is', 'chunks are')} damaged on this server`,
   text: 'A good copy on another server replaces a damaged one. If there is none, “apidrive fsck” names the files '
     + 'to upload again.',
-  actions: [['Show repairs', '#partitions']],
+  actions: [REPAIRS],
 });
 
 const damagedInline = (files) => ({
@@ -103,7 +104,7 @@ const serverAway = (server, all, tools) => ({
   title: `Server ${host(server.Url)} has been away`
     + (server.LastSeen === null ? ' for a while' : ` since ${date(Date.now() - 1_000 * server.LastSeen)}`),
   text: server.State === 'dead' ? 'Start it again. If it is lost for good, forget it.' : 'It has stopped answering.',
-  actions: [server.State === 'dead' ? ['Forget it', () => forget(server, tools)] : ['Show servers', '#network']],
+  actions: [server.State === 'dead' ? ['Forget it', () => forget(server, tools)] : ['Show servers', '#servers']],
 });
 
 function copies({ Copies, Heal }, { Members }) {
@@ -111,7 +112,7 @@ function copies({ Copies, Heal }, { Members }) {
     ?? (Heal.Failing > 0 && { title: `${plural(Heal.Failing, 'copy', 'copies')} could not be made yet` });
   return problem && {
     ...problem, key: 'copies', state: 'copies missing',
-    actions: [Copies.Possible < Copies.Wanted ? ['Add a server', addServer] : ['Show repairs', '#partitions']],
+    actions: [Copies.Possible < Copies.Wanted ? ['Add a server', addServer] : REPAIRS],
   };
 }
 
@@ -151,17 +152,18 @@ const jobFailed = (job, tools) => ({
 const unsafeDatabase = (settings) => ({
   key: 'database', state: 'unsafe database', title: 'A power cut can lose files on this server',
   text: `Turn on ${list.format(settings)} in the settings of its PostgreSQL.`,
-  actions: [['Show database', '#database']],
+  actions: [['Show database', '#diagnostics/database']],
 });
 
 const requestsFailed = () => ({
   key: 'requests', state: 'requests failed', title: 'Requests kept failing in the last five minutes',
-  text: 'This server was too busy, or had an error that its log describes.', actions: [['Show activity', '#activity']],
+  text: 'This server was too busy, or had an error that its log describes.',
+  actions: [['Show requests', '#diagnostics/requests']],
 });
 
 const incompatible = ({ Mismatch }) => ({
   key: 'incompatible', state: 'a server is incompatible', title: 'A server is incompatible', text: sentence(Mismatch),
-  actions: [['Show settings', '#settings']],
+  actions: [['Show settings', '#settings/server']],
 });
 
 const notActive = ({ State }, { reload }) => ({
@@ -173,7 +175,7 @@ const notActive = ({ State }, { reload }) => ({
 const keptForOthers = (owners) => ({
   key: 'owners', state: 'space held for a lost directory',
   title: `Space is held for ${plural(owners.length, 'directory that does', 'directories that do')} not answer`,
-  actions: [['Show servers', '#network']],
+  actions: [['Show servers', '#servers']],
 });
 
 const spaceFull = ({ Name, Used, Quota }, tools) => ({

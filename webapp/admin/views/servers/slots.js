@@ -2,7 +2,7 @@
 
 import * as api from '../../api.js';
 import { lacksDirectory } from '../../directory.js';
-import { card, el, head, meter, svg, table } from '../../dom.js';
+import { card, el, meter, svg, table } from '../../dom.js';
 import { bytes, count, dayOf, percent, plural, SLOT_BYTES, span } from '../../format.js';
 
 const CELLS = 400;
@@ -10,20 +10,19 @@ const CELLS_PER_ROW = 50;
 const CELL = 10;
 const DAY_MS = 86_400_000;
 
-export const slots = {
-  title: 'Slots',
-  async show(view) {
-    const [found, storage] = await Promise.all([api.get('slots'), api.get('storage').catch(ignoreMissingDirectory)]);
-    const groups = byExpiry(found).filter(({ size }) => size > 0);
-    view.replaceChildren(head('Slots', 'A slot is room for 64 KiB: one single chunk, or several small files'),
-      card(`${count(found.Used)} of ${count(found.Total)} used, ${percent(found.Used, found.Total)}`,
-        picture(found, groups),
-        el('ul', { class: 'key' }, groups.map(({ kind, label, size }) =>
-          el('li', { class: kind }, el('i'), `${label}: ${count(size)}`)))),
-      storage?.InlineBytes > 0 ? smallFiles(storage) : '',
-      found.Calendar.length === 0 ? '' : calendar(found));
-  },
-};
+/** Returns the cards, as they are now: counting the chunks by day is too much work for each poll. */
+export async function slotCards() {
+  const [found, storage] = await Promise.all([api.get('slots'), api.get('storage').catch(ignoreMissingDirectory)]);
+  const groups = byExpiry(found).filter(({ size }) => size > 0);
+  return [
+    card(`Slots of this server: ${count(found.Used)} of ${count(found.Total)} used, `
+      + percent(found.Used, found.Total),
+    picture(found, groups),
+    el('ul', { class: 'key' }, groups.map(({ kind, label, size }) =>
+      el('li', { class: kind }, el('i'), `${label}: ${count(size)}`)))),
+    storage?.InlineBytes > 0 ? smallFiles(storage) : '',
+    found.Calendar.length === 0 ? '' : calendar(found)];
+}
 
 function ignoreMissingDirectory(error) {
   if (!lacksDirectory(error)) {

@@ -10,7 +10,7 @@ const ID_CHARS = 8; // characters of an id that are shown
 const DEFAULT_GROUP = 'default';
 const STATE_CLASSES = { active: '', dead: 'bad', left: 'faint' };
 
-export class Servers {
+export class ServerTable {
   #pages = [''];
   #next = null;
   #zone = el('input', { type: 'search', spellcheck: 'false', autocomplete: 'off', placeholder: 'any', list: 'zones' });
@@ -81,6 +81,7 @@ export class Servers {
           server.Group === DEFAULT_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
         { title: 'State', cell: (server) => state(server.State) },
         { title: 'Space used', cell: (server) => spaceUsed(server.Slots) },
+        { title: 'Slots', kind: 'nowrap', cell: (server) => slots(server.Slots) },
         { title: 'Load', kind: 'number',
           cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
         { title: 'Last seen', kind: 'nowrap', cell: (server) => lastSeen(server, own) },
@@ -93,6 +94,7 @@ export class Servers {
             'aria-label': `Forget ${server.Url}`,
           }, 'Forget') },
       ], this.#rows, 'No server matches the filter.', (server) => server.Id),
+      el('p', { class: 'hint' }, 'A slot is room for 64 KiB: one single chunk, or several small files.'),
       el('div', { class: 'row end', hidden: !isPaged },
         el('button', { class: 'quiet', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 },
           'Previous servers'),
@@ -147,6 +149,11 @@ export function spaceUsed({ Total, Used }) {
     return el('span', { class: 'soft' }, Total ? `unknown, of ${room}` : '–');
   }
   return meter(Used, Total, `${bytes(Used * SLOT_BYTES)} of ${room}`);
+}
+
+function slots({ Total, Used }) {
+  return Used === null ? `${count(Total)} in all`
+    : [`${count(Used)} used`, el('p', { class: 'under' }, `${count(Math.max(0, Total - Used))} free`)];
 }
 
 function lastSeen(server, own) {

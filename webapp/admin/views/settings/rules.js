@@ -2,7 +2,7 @@
 
 import { field, form, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
-import { el, head } from '../../dom.js';
+import { el, intro } from '../../dom.js';
 import { GB } from '../../format.js';
 
 const OLDER_PROTOCOLS = [
@@ -14,7 +14,6 @@ const OLDER_PROTOCOLS = [
 
 export const rules = {
   title: 'Rules',
-  icon: 'lock',
   async show(view, { notify, reload }) {
     const policy = await api.get('policy');
     const group = (member, legend, ...fields) => el('fieldset', { disabled: Boolean(settingFor(policy, member)) },
@@ -58,7 +57,7 @@ export const rules = {
       await reload();
       notify('The rules are saved.');
     });
-    view.replaceChildren(head('Rules', 'They apply to all servers at once'),
+    view.replaceChildren(intro('The rules apply to all servers at once.'),
       el('section', { class: 'card rules' }, choices));
   },
 };

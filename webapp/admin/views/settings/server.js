@@ -1,8 +1,8 @@
-// The effective settings by subject, and the source of each.
+// The effective settings of this server by subject, and the source of each.
 
 import { option } from '../../../shared/forms.js';
 import * as api from '../../api.js';
-import { card, el, head } from '../../dom.js';
+import { card, el, intro } from '../../dom.js';
 
 const PREFIX = 'APIDRIVE_';
 const ORIGINS = { option: 'option', environment: 'environment', file: 'properties file' };
@@ -16,8 +16,8 @@ const GROUPS = [
   ['Storage and limits', /./],
 ];
 
-export const settings = {
-  title: 'Settings',
+export const server = {
+  title: 'This server',
   async show(view) {
     const all = await api.get('settings');
     const search = el('input', { type: 'search', placeholder: 'Search settings', 'aria-label': 'Search settings' });
@@ -33,7 +33,7 @@ export const settings = {
           group(title, found.filter((row) => groupOf(row) === title), checked || text !== '')));
     };
     draw();
-    view.replaceChildren(head('Settings', 'Read at startup; a change needs a restart'),
+    view.replaceChildren(intro('This server reads these settings when it starts, so a change needs a restart.'),
       card('', el('div', { class: 'filter', role: 'search', input: draw }, search, changedOnly), box));
   },
 };

@@ -3,13 +3,13 @@
 import { button, copyField, field, form, openDialog, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
-import { card, el, table } from '../../dom.js';
+import { card, el, intro, table } from '../../dom.js';
 import { ago, at } from '../../format.js';
 
-export const access = {
-  title: 'Access',
+export const tokens = {
+  title: 'Tokens',
   async show(view, { attempt, notify, reload }) {
-    const tokens = await api.get('tokens');
+    const all = await api.get('tokens');
     const revoke = async (row) => {
       if (await confirmByTyping({
         title: `Revoke ${row.Name}?`, button: 'Revoke', word: 'revoke',
@@ -28,8 +28,8 @@ export const access = {
       { title: 'Actions', spoken: true, kind: 'actions',
         cell: (row) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Revoke ${row.Name}`,
           click: () => revoke(row) }, 'Revoke') },
-    ], tokens, 'There are no tokens or links. Create a token, or run apidrive admin-link for a new sign-in link.'));
-    view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Access'),
+    ], all, 'There are no tokens or links. Create a token, or run apidrive admin-link for a new sign-in link.'));
+    view.replaceChildren(intro('Tokens let programs use the API. A sign-in link opens this page once.',
       el('button', { type: 'button', click: () => create(reload) }, 'Create…')), list);
   },
 };

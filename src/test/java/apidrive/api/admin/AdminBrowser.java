@@ -25,7 +25,7 @@ final class AdminBrowser extends Browser {
         clearLogsAndOpen(node.uri("/admin/#" + linkToken(node)));
     }
 
-    /** Opens or reloads a view. The item to show may follow after a slash. */
+    /** Opens or reloads a view. A section and the item to show may follow after a slash. */
     void show(String view) {
         driver.executeScript("delete document.documentElement.dataset.ready;"
                 + "if (location.hash === arguments[0]) { dispatchEvent(new HashChangeEvent('hashchange')); }"
@@ -79,10 +79,10 @@ final class AdminBrowser extends Browser {
             size(width, 900);
             return views.stream().filter(view -> {
                 show(view);
-                if (view.equals("activity")) {
+                if (view.equals("diagnostics/requests")) {
                     await("a sample", () -> !text().contains("The first sample comes"));
                 }
-                screenshot(name + "-" + view + "-" + scheme + "-" + width);
+                screenshot(name + "-" + view.replace('/', '-') + "-" + scheme + "-" + width);
                 return text().length() < 50
                         || (Long) driver.executeScript("return document.documentElement.scrollWidth") > width;
             }).map(view -> view + " at " + width);

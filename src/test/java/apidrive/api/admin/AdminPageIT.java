@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
@@ -25,9 +26,8 @@ import org.openqa.selenium.WebElement;
 
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {
-    private static final List<String> VIEWS = List.of("overview", "files", "network", "activity", "objects", "chunks",
-            "clients", "jobs", "database", "settings", "access", "audit", "people", "shares", "slots", "partitions",
-            "rules");
+    private static final List<String> VIEWS = List.of("overview", "people", "files", "shares", "servers", "activity",
+            "settings", "diagnostics");
     private static final int CHUNKS = 70;
 
     @TempDir
@@ -76,15 +76,42 @@ class AdminPageIT {
     }
 
     @Test
+    void has_eight_views_whose_tabs_keep_the_focus() {
+        assertThat(links("#tabs a")).isEqualTo(VIEWS);
+
+        browser.show("diagnostics");
+        browser.find(".sections [href='#diagnostics/jobs']").sendKeys(Keys.ENTER);
+
+        browser.awaitText("Background work");
+        assertThat(browser.driver.getTitle()).isEqualTo("Jobs · Diagnostics · API Drive");
+        assertThat(links("[aria-current]")).containsExactly("diagnostics", "diagnostics/jobs");
+        assertThat(links(":focus")).containsExactly("diagnostics/jobs");
+    }
+
+    /** The addresses of all sections, and of the views without sections. */
+    private static List<String> sections() {
+        return VIEWS.stream().flatMap(view -> {
+            browser.show(view);
+            List<String> tabs = links(".sections a");
+            return tabs.isEmpty() ? Stream.of(view) : tabs.stream();
+        }).toList();
+    }
+
+    private static List<String> links(String selector) {
+        return browser.driver.findElements(By.cssSelector(selector)).stream()
+                .map(link -> link.getDomAttribute("href").substring(1)).toList();
+    }
+
+    @Test
     void every_view_fits_a_phone_without_errors_or_external_requests() {
-        assertThat(browser.layoutProblems(VIEWS, "admin")).isEmpty();
+        assertThat(browser.layoutProblems(sections(), "admin")).isEmpty();
         assertThat(browser.consoleWarnings()).isEmpty();
         browser.assertRequestsOnlyTo(node.uri("").toString());
     }
 
     @Test
     void every_view_passes_the_accessibility_checks() {
-        for (String view : VIEWS) {
+        for (String view : sections()) {
             browser.show(view);
             assertThat(browser.violations()).as(view).isEmpty();
         }
@@ -92,7 +119,7 @@ class AdminPageIT {
 
     @Test
     void shows_used_slots_and_only_the_days_on_which_chunks_expire() {
-        browser.show("slots");
+        browser.show("servers");
         assertThat(browser.text()).contains(CHUNKS + " of 1,000 used, 7.0 %", "expiring by tomorrow: 12\n")
                 .doesNotContain("Today", "within a week");
         assertThat(browser.driver.findElements(By.cssSelector(".slots .soon"))).hasSize(5);
@@ -101,7 +128,7 @@ class AdminPageIT {
     @Test
     void blocking_a_chunk_by_keyboard_requires_typing_its_id() {
         String id = Chunk.of(bytes(0)).id().toString();
-        browser.show("chunks");
+        browser.show("diagnostics/chunks");
         WebElement search = browser.find("input[type=search]");
         search.sendKeys(id.substring(0, 8), Keys.ENTER);
         browser.await("one row", () -> browser.rows() == 1);
@@ -120,15 +147,14 @@ class AdminPageIT {
         browser.find("section:last-of-type button[aria-label='Unblock " + id + "']").sendKeys(Keys.ENTER);
         browser.await("that it is unblocked", () -> browser.find("#notice").getText().contains("is unblocked"));
         assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isZero();
-        browser.show("audit");
+        browser.show("activity/administration");
         assertThat(browser.text()).contains("unblock-chunk").contains(id);
     }
 
     @Test
     void the_log_of_changes_is_searched_and_exported_with_one_filter() {
         List.of("plan.txt", "notes.txt").forEach(name -> TestClient.of(node).write(FILES + "public/" + name, name));
-        browser.show("audit");
-        browser.clickOn(".log-tabs a:last-child");
+        browser.show("activity");
         browser.awaitText("public/notes.txt");
         browser.screenshot("admin-changes");
         assertThat(browser.violations()).isEmpty();
@@ -147,7 +173,7 @@ class AdminPageIT {
 
     @Test
     void settings_are_grouped_searched_and_reduced_to_the_changed_ones() {
-        browser.show("settings");
+        browser.show("settings/server");
         assertThat(browser.text()).contains("Storage and limits").doesNotContain("APIDRIVE_");
 
         browser.clickOn("#view [type=checkbox]");
@@ -160,7 +186,7 @@ class AdminPageIT {
 
     @Test
     void empty_expiry_partitions_take_one_line() {
-        browser.show("database");
+        browser.show("diagnostics/database");
 
         assertThat(browser.text()).containsPattern("\\d\\d partitions are empty");
         assertThat(browser.driver.findElements(By.cssSelector("[aria-label='Expiry partitions'] tbody tr")))
@@ -172,7 +198,7 @@ class AdminPageIT {
         String light = "rgb(84, 97, 101) on rgb(217, 214, 204)";
         String dark = "rgb(163, 176, 177) on rgb(45, 56, 61)";
         browser.colours("light");
-        browser.show("activity");
+        browser.show("diagnostics/requests");
         browser.await("the charts", () -> light.equals(chartColours()));
 
         browser.colours("dark");
@@ -193,7 +219,7 @@ class AdminPageIT {
 
     @Test
     void lists_chunks_page_by_page() {
-        browser.show("chunks");
+        browser.show("diagnostics/chunks");
         assertThat(browser.rows()).isEqualTo(50);
         browser.click("Next");
         browser.await("the second page", () -> browser.rows() < 50);
@@ -205,19 +231,20 @@ class AdminPageIT {
     void only_unpinned_chunks_show_an_expiry_date() {
         TestClient web = TestClient.of(node);
         byte[] object = "an object of the admin page's test".getBytes(StandardCharsets.UTF_8);
+        String chunks = "SELECT count(*) FROM apidrive.chunk";
+        long before = node.database().number(chunks);
         String root = storeObject(web, object);
         try {
             assertThat(retentionOf(Chunk.of(object))).isEqualTo("until deleted");
             assertThat(retentionOf(Chunk.of(bytes(1)))).matches("until .*\\d.*");
         } finally {
             adminSession(node).delete("objects/" + root);
-            browser.await("that its chunks are deleted",
-                    () -> node.database().number("SELECT count(*) FROM apidrive.chunk") == CHUNKS);
+            browser.await("that its chunks are deleted", () -> node.database().number(chunks) <= before);
         }
     }
 
     private static String retentionOf(Chunk chunk) {
-        browser.show("chunks");
+        browser.show("diagnostics/chunks");
         browser.find("input[type=search]").sendKeys(chunk.id().toString(), Keys.ENTER);
         browser.await("one row", () -> browser.rows() == 1);
         return browser.find("tbody td:nth-child(3)").getText();
@@ -228,7 +255,7 @@ class AdminPageIT {
         String id = TestClient.of(node).put("/api/drive/chunk", "of a stranger").ok().text("Id").orElseThrow();
         node.database().execute("UPDATE apidrive.lease_owner SET owner = 'address 2001:db8::/64' WHERE chunk = '" + id
                 + "'");
-        browser.show("clients");
+        browser.show("diagnostics/clients");
 
         browser.clickOn("button[aria-label='Remove all that 2001:db8::/64 stored']");
         browser.find("#confirm-input").sendKeys("remove", Keys.ENTER);
@@ -239,7 +266,7 @@ class AdminPageIT {
 
     @Test
     void sets_and_clears_a_client_limit() {
-        browser.show("clients");
+        browser.show("diagnostics/clients");
         browser.find("form input:not([type])").sendKeys("192.0.2.99");
         browser.find("form input[type=number]").sendKeys("5", Keys.ENTER);
         browser.awaitNotice("192.0.2.99 may now store 5 chunks");
@@ -253,11 +280,11 @@ class AdminPageIT {
 
     @Test
     void runs_a_job_and_creates_and_revokes_a_token() {
-        browser.show("jobs");
+        browser.show("diagnostics/jobs");
         browser.clickOn("button[aria-label='Run expiry now']");
         browser.awaitNotice("expiry is scheduled to run now");
 
-        browser.show("access");
+        browser.show("settings/tokens");
         browser.click("Create…");
         browser.find("dialog [name=name]").sendKeys("of the page test", Keys.ENTER);
         browser.await("the token", () -> browser.find("dialog [readonly]").isDisplayed());
@@ -265,7 +292,7 @@ class AdminPageIT {
         browser.screenshot("admin-token");
         browser.click("Done");
         assertThat(adminApi(node).bearer(token).get("node").status()).isEqualTo(200);
-        browser.show("access");
+        browser.show("settings/tokens");
         assertThat(browser.text()).contains("of the page test").doesNotContain(token);
         browser.clickOn("button[aria-label='Revoke of the page test']");
         browser.find("#confirm-input").sendKeys("revoke", Keys.ENTER);
@@ -276,7 +303,7 @@ class AdminPageIT {
     @Test
     void a_session_that_ended_leads_back_to_the_sign_in() {
         node.database().execute("DELETE FROM directory.session");
-        browser.driver.executeScript("location.hash = '#jobs'");
+        browser.driver.executeScript("location.hash = '#diagnostics/jobs'");
         browser.awaitView("sign-in");
         assertThat(browser.find("#sign-in-error").getText()).contains("The session has ended");
     }
@@ -285,7 +312,7 @@ class AdminPageIT {
     void stored_names_are_shown_as_text_never_as_markup() {
         TestClient admin = adminSession(node);
         admin.json("POST", "tokens", "Name", "<img src=x onerror=alert(1)>");
-        browser.show("access");
+        browser.show("settings/tokens");
 
         assertThat(browser.text()).contains("<img src=x onerror=alert(1)>");
         assertThat(browser.driver.findElements(By.cssSelector("#view img"))).isEmpty();

@@ -44,7 +44,7 @@ class DirectoryPagesIT {
             browser.size(1280, 900);
             browser.show("people");
             assertThat(browser.text()).contains("This needs the directory", "gone back in time");
-            browser.show("jobs");
+            browser.show("diagnostics/jobs");
             assertThat(browser.text()).contains("waits for the directory");
 
             browser.driver.manage().deleteAllCookies();

@@ -129,12 +129,12 @@ class FilesPageIT {
     @Test
     void finds_an_object_by_its_root_and_hashes_and_shows_its_copies() {
         browser.signIn(other);
-        browser.show("objects");
+        browser.show("diagnostics/objects");
         for (String member : List.of("Root", "Sha1", "Sha256", "Sha512")) {
             search(text(member));
             browser.await(() -> "the object by its " + member + ", found: " + browser.text(), () -> browser.text()
                     .contains("Every chunk has 2 copies or more") && browser.text().contains(text("Sha512")));
-            browser.show("objects");
+            browser.show("diagnostics/objects");
         }
         search("nonsense");
         browser.await("the refusal", () -> !browser.notice().isEmpty());
@@ -147,14 +147,14 @@ class FilesPageIT {
         send("/api/drive/object?lifetime=P1D", "for a week");
         assertThat(adminSession(node).get(path).document().text("EndsAt").orElseThrow())
                 .startsWith(object.text("EndsAt").orElseThrow().split("T")[0]);
-        browser.show(path);
+        browser.show("diagnostics/" + path);
         browser.awaitText("or longer if");
 
-        browser.show("objects/" + text("Root"));
+        browser.show("diagnostics/objects/" + text("Root"));
         browser.awaitText("As long as a file");
 
         send("/api/drive/object", "for a week");
-        browser.show(path);
+        browser.show("diagnostics/" + path);
         browser.awaitText("Until deleted");
         adminSession(node).delete(path);
     }
@@ -164,7 +164,7 @@ class FilesPageIT {
         Document object = send("/api/drive/object?name=a.txt", "an object without a path");
         String root = object.text("Root").orElseThrow();
         for (String action : List.of("Block", "Delete")) {
-            browser.show("objects/" + root);
+            browser.show("diagnostics/objects/" + root);
             browser.click(action);
             browser.find("#confirm-input").sendKeys("wrong");
             assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
@@ -183,7 +183,7 @@ class FilesPageIT {
                 + "0000-000000000000', 'epoch')");  // as the job writes it, which would otherwise add a second row
         node.database().execute("INSERT INTO apidrive.pin SELECT '" + id
                 + "8000-000000000001', id FROM apidrive.chunk LIMIT 7");
-        browser.show("network");
+        browser.show("servers");
         String pins = "SELECT count(*) FROM apidrive.pin WHERE pin::text LIKE '" + id + "%'";
         browser.await(() -> "the card, in: " + browser.text(),
                 () -> browser.text().contains("Chunks are kept for a directory that does not answer")
@@ -228,7 +228,8 @@ class FilesPageIT {
             for (String scheme : List.of("light", "dark")) {
                 browser.colours(scheme);
                 browser.size(width, 900);
-                for (String view : List.of("files", "files/public/Photos/", "objects", "objects/" + text("Root"))) {
+                for (String view : List.of("files", "files/public/Photos/", "diagnostics/objects",
+                        "diagnostics/objects/" + text("Root"))) {
                     browser.show(view);
                     browser.await("numbers", () -> !browser.text().contains("…")
                             && (!view.contains("objects/") || browser.text().contains("Every chunk")));

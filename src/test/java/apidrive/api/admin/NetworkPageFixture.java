@@ -63,7 +63,7 @@ abstract class NetworkPageFixture {
     static void signIn() {
         browser.colours("light");
         browser.signIn(firstNode);
-        browser.show("network");
+        browser.show("servers");
     }
 
     static TestNode node(String zone) {

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
+import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +18,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** The network view of the admin page. Tests may add chunks, but otherwise leave the three servers unchanged. */
+/** The view Servers of the admin page. Tests may add chunks, but otherwise leave the three servers unchanged. */
 class NetworkPageIT extends NetworkPageFixture {
     @BeforeAll
     static void start() {
@@ -34,13 +36,18 @@ class NetworkPageIT extends NetworkPageFixture {
     }
 
     @Test
-    void lists_every_server_and_marks_this_one() {
+    void lists_every_server_with_its_slots_and_marks_this_one() {
         browser.await("three",
                 () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
                 .filter(pill -> pill.getText().equals("active")).count() == 3);
         assertThat(row(firstNode)).contains("this server", "berlin", "now", "of 21 GB");
         assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
         assertThat(browser.text()).contains("3 servers, all online");
+        for (TestNode node : NODES) {
+            long used = adminSession(node).get("slots").document().number("Used").orElseThrow();
+            await().untilAsserted(() -> assertThat(row(node))
+                    .contains(used + " used", String.format(Locale.ROOT, "%,d free", 327_680 - used)));
+        }
         browser.show("overview");
         browser.awaitText("of 21 GB · 3 copies · ");
         browser.awaitText("porto");
@@ -49,10 +56,11 @@ class NetworkPageIT extends NetworkPageFixture {
 
     @Test
     void is_accessible_and_fits_a_phone_without_external_requests() {
-        assertThat(browser.layoutProblems(List.of("network", "partitions", "overview"), "network")).isEmpty();
+        assertThat(browser.layoutProblems(List.of("servers", "diagnostics/repair", "overview"), "network"))
+                .isEmpty();
         for (String scheme : List.of("light", "dark")) {
             browser.colours(scheme);
-            browser.show("network");
+            browser.show("servers");
             assertThat(browser.violations()).as(scheme).isEmpty();
         }
         assertThat(browser.consoleWarnings()).isEmpty();
@@ -64,13 +72,13 @@ class NetworkPageIT extends NetworkPageFixture {
         // A sync leaves out new chunks, and each server decides at a different moment which ones are new. A round that
         // runs while chunks reach that age finds differences, even if the round before it found none.
         NODES.forEach(node -> node.database().execute("UPDATE apidrive.chunk SET stored_at = 'epoch'"));
-        browser.show("partitions");
+        browser.show("diagnostics/repair");
         browser.click("Sync now");
         browser.awaitNotice("comparing its chunks");
         TestClient admin = adminSession(firstNode);
         await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin.post("network/sync");
-            browser.show("partitions");
+            browser.show("diagnostics/repair");
             assertThat(browser.text()).contains("1,024 of 1,024 stored here");
         });
         assertThat(browser.find(".key").getText()).contains("3 of 3 copies complete: 1,024");
@@ -113,10 +121,10 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.show("overview");
         assertThat(browser.text()).contains("This server is read-only");
         browser.signIn(NODES.get(1));
-        browser.show("network");
+        browser.show("servers");
         browser.await("that others know", () -> row(firstNode).contains("read-only"));
         browser.signIn(firstNode);
-        browser.show("network");
+        browser.show("servers");
         browser.click("Active");
         browser.await("that it is active", () -> row(firstNode).contains("active"));
     }

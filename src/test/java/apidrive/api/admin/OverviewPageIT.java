@@ -107,7 +107,7 @@ class OverviewPageIT {
 
     @Test
     void shows_the_small_files_in_the_directory_beside_the_slots() {
-        browser.show("slots");
+        browser.show("servers");
 
         assertThat(browser.text()).contains("Small files in the directory", " of 4.1 MB");
         assertThat(browser.violations()).isEmpty();

@@ -38,12 +38,12 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.await("that it is dead", () -> row(url).contains("dead") && browser.text().contains("1 is offline"));
         store(1_000, 1_000 + CHUNKS);
         makeDue();
-        browser.show("partitions");
+        browser.show("diagnostics/repair");
         browser.awaitText("Heal queue");
         browser.clickOn("label.check input");
         browser.await(() -> "its queued copies, found: " + browser.text(),
                 () -> browser.text().contains("server " + name + " does not answer"));
-        browser.show("partitions");
+        browser.show("diagnostics/repair");
         browser.await("its queued copies", () -> browser.driver.findElements(By.cssSelector("td.mono")).size() > 5);
         for (String scheme : List.of("light", "dark")) {
             browser.colours(scheme);
@@ -59,10 +59,10 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.awaitText("1 server away");
         assertThat(browser.text()).contains("Server " + name + " has been away").doesNotContain("healthy");
         browser.screenshot("admin-server-away");
-        browser.show("partitions");
+        browser.show("diagnostics/repair");
         browser.await("that its partitions are reassigned", () -> browser.text().contains("of 1,024 stored here"));
         makeDue();
-        browser.show("network");
+        browser.show("servers");
         browser.await("that all copies are made again", () -> browser.text().contains("No copies are missing"));
         browser.find("button[aria-label='Forget " + url + "']").sendKeys(Keys.ENTER);
         assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
@@ -76,7 +76,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         TestNode alone = node("turin");
         String url = alone.uri("").toString();
         browser.signIn(alone);
-        browser.show("network");
+        browser.show("servers");
         assertThat(browser.text()).contains("1 server, no others known");
         browser.find("textarea").sendKeys("http://127.0.0.1:1");
         browser.click("Join");
@@ -90,7 +90,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.await("the others", () -> browser.text().contains("4 servers, all online"));
         adminSession(alone).json("PUT", "network/state", "State", "left");
         browser.signIn(firstNode);
-        browser.show("network");
+        browser.show("servers");
         browser.await("that it left", () -> row(url).contains("left"));
         close(alone);
         browser.clickOn("button[aria-label='Forget " + url + "']");

@@ -60,7 +60,7 @@ class FirstAccountIT {
             assertThat(admin.get(POLICY).document().get("OlderProtocols")).contains(List.of());
             await().until(() -> admin.get(NOTE).status() == 404);
 
-            browser.open(node.uri("/admin/#rules"));
+            browser.open(node.uri("/admin/#settings/rules"));
             browser.clickOn("[name=access][value=write]");
             browser.type("sos", Keys.SPACE);
             browser.type("retention", Keys.chord(Keys.CONTROL, "a"), "30");

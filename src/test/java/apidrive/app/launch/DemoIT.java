@@ -167,7 +167,7 @@ class DemoIT {
         browser.size(1280, 900);
         browser.open(URI.create(shown.link()));
         awaitText(browser, MAY_FAIL);
-        browser.clickOn("nav a[href='#network']");
+        browser.clickOn("nav a[href='#servers']");
         awaitText(browser, "up to date");
         browser.clickOn(".failover button");
         awaitText(browser, "Switch the primary?");

@@ -1,0 +1,13 @@
+// What people did: with files, and as administrators.
+
+import { administration } from './activity/administration.js';
+import { files } from './activity/files.js';
+
+export const activity = {
+  title: 'Activity',
+  icon: 'activity',
+  sections: {
+    files,
+    administration,
+  },
+};

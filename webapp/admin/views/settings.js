@@ -1,0 +1,15 @@
+// All that an administrator sets. The sections stand in the order of their tabs.
+
+import { rules } from './settings/rules.js';
+import { server } from './settings/server.js';
+import { tokens } from './settings/tokens.js';
+
+export const settings = {
+  title: 'Settings',
+  icon: 'settings',
+  sections: {
+    rules,
+    tokens,
+    server,
+  },
+};
