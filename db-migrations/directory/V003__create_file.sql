@@ -271,6 +271,7 @@ CREATE TABLE directory.version (
     mtime       numeric,
     executable  boolean     NOT NULL DEFAULT false,
     modified_by uuid,
+    sender      text,
     replaced_at timestamptz,
     s3_id       uuid        DEFAULT gen_random_uuid(),
     s3_tags     jsonb       NOT NULL DEFAULT '{}',
@@ -302,6 +303,7 @@ COMMENT ON COLUMN directory.version.mtime IS
 COMMENT ON COLUMN directory.version.executable IS 'Whether the file is executable on the client';
 COMMENT ON COLUMN directory.version.modified_by IS
     'Account that wrote the version, which may have been deleted since; null: the client had no account';
+COMMENT ON COLUMN directory.version.sender IS 'Name that the user of a link gave, which is not verified; null: none';
 COMMENT ON COLUMN directory.version.replaced_at IS
     'When a newer version replaced it; a later share does not give it. Null: the current version';
 COMMENT ON COLUMN directory.version.s3_id IS
@@ -329,6 +331,9 @@ CREATE TABLE directory.right (
     PRIMARY KEY (space, entry, subject),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
+
+-- Finds the shares that have ended.
+CREATE INDEX right_by_end ON directory.right (ends_at) WHERE ends_at IS NOT NULL;
 
 COMMENT ON TABLE directory.right IS 'One row per right: what a subject may do with a file or folder';
 COMMENT ON COLUMN directory.right.space IS 'Space that contains the entry';
@@ -358,6 +363,7 @@ CREATE TABLE directory.share (
     downloads     bigint           NOT NULL DEFAULT 0 CHECK (downloads BETWEEN 0 AND max_downloads),
     sent          numeric          NOT NULL DEFAULT 0,
     former_end    timestamptz,
+    used_up_at    timestamptz,
     PRIMARY KEY (space, entry, subject),
     UNIQUE (space, id),
     FOREIGN KEY (space, entry, subject) REFERENCES directory.right ON UPDATE CASCADE ON DELETE CASCADE
@@ -377,6 +383,8 @@ COMMENT ON COLUMN directory.share.creator IS 'Account that created the share; nu
 COMMENT ON COLUMN directory.share.created_at IS 'When the share was created';
 COMMENT ON COLUMN directory.share.former_end IS
     'The end, or infinity, before the file was last moved onto another; a save by renaming restores it';
+COMMENT ON COLUMN directory.share.used_up_at IS
+    'When a job first saw that the link had reached its download limit; null: it has not';
 COMMENT ON COLUMN directory.share.secret IS
     'Secret of the link, encrypted with the master key (JWE, RFC 7516); null: not a link';
 COMMENT ON COLUMN directory.share.password IS 'Argon2id hash of the link''s password; null: none';
@@ -491,7 +499,8 @@ COMMENT ON COLUMN directory.change.folders IS 'Numbers of the folders above it, 
 COMMENT ON COLUMN directory.change.old_path IS 'Path of the source of a move or copy; otherwise null';
 COMMENT ON COLUMN directory.change.old_folders IS 'Numbers of the folders above the source';
 COMMENT ON COLUMN directory.change.detail IS
-    'The recipient and rights of a share, a tag, the version read, a lifecycle rule, or "another space"; null: none';
+    'The recipient and rights of a share, a tag, the version read, a lifecycle rule, "another space", '
+    'or the name that the user of a link gave; null: none';
 COMMENT ON COLUMN directory.change.objects IS
     'For webhooks, a JSON array with [path below this one, S3 version id, size, ETag, is delete marker] for each file; '
     '[[null]]: too many files; null: no file was created or removed, or no webhook watches the path';

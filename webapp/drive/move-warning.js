@@ -20,7 +20,7 @@ export function moveWarning(items, folder) {
   }
   const isByCopy = [folder, ...leaving].some(({ Space }) => Space === PUBLIC);
   const ending = account.shares.filter((share) => leaving.some((item) => contains(item, share)) && isValid(share)
-    && !isBucket(share) && (!isOwn(folder) || share.IsSuspended));
+    && !isBucket(share) && (!isOwn(folder) || share.State === 'suspended'));
   return [
     ...closing,
     isByCopy ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')

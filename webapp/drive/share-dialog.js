@@ -79,7 +79,7 @@ function peoplePanel(target, create) {
   const suggest = ({ target: input }) => {
     clearTimeout(timer);
     timer = setTimeout(async () => {
-      const people = await send('GET', drive(`people?prefix=${encodeURIComponent(input.value.trim().toLowerCase())}`))
+      const people = await send('GET', drive(`people?q=${encodeURIComponent(input.value.trim().toLowerCase())}`))
         .catch(() => []);
       names.replaceChildren(...people.map((one) => el('option', { value: one.Name }, one.DisplayName,
         one.IsGroup && ' (group)')));

@@ -26,7 +26,7 @@ export const subjectOf = (share) => (isBucket(share) ? AUDIENCES.get(share.With)
 
 /** Describes a share, for example "can see and download · until 12 Jan · with password". */
 export function termsOf(share) {
-  if (share.IsSuspended) {
+  if (share.State === 'suspended') {
     return 'suspended until it is reviewed';
   }
   const verbs = Object.keys(VERBS).filter((right) => share.Rights.includes(right)).map((right) => VERBS[right]);

@@ -35,8 +35,8 @@ const describeRetention = ({ Name, Mode, Days }) => (Mode
 const KINDS = {
   share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
     Details.Path === '' ? `All files of ${Details.Space}, shared` : `“${nameOf(Details)}”, shared`,
-    [isBucket(Details) ? `Others ${termsOf({ ...Details, With: 'others', IsSuspended: false })}`
-      : `${subjectOf(Details)} ${termsOf({ ...Details, IsSuspended: false })}`,
+    [isBucket(Details) ? `Others ${termsOf({ ...Details, With: 'others', State: 'active' })}`
+      : `${subjectOf(Details)} ${termsOf({ ...Details, State: 'active' })}`,
       Details.Path && `${Details.Space}/${Details.Path}`].filter(Boolean).join(' · '),
     `The share ends. No file is deleted. ${GONE}`],
   store: ({ Name, Space, Details }) => [Details.Kind === 'member' ? 'screen' : 'cloud', `Storage “${Name}”`,

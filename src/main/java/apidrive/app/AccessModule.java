@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
@@ -51,6 +48,9 @@ import apidrive.directory.policy.Policies;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.share.OldLinks;
+import apidrive.directory.share.Recipients;
+import apidrive.directory.share.ShareUpdates;
 import apidrive.directory.share.Shares;
 import apidrive.directory.store.Stores;
 import apidrive.http.auth.Authenticator;
@@ -67,6 +67,8 @@ import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
 import apidrive.legacy.cloudstrype.oauth.ClientRoutes;
 import apidrive.legacy.cloudstrype.oauth.ConsentRoutes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The part of a node that authenticates clients. */
 final class AccessModule implements AutoCloseable {
@@ -153,7 +155,7 @@ final class AccessModule implements AutoCloseable {
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials, reviews,
                         new AccessTokens(jwts, sessions)),
-                new ShareAdminResource(shares),
+                new ShareAdminResource(shares, new OldLinks(database)),
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
                         new CredentialLimits(database), clock),
@@ -161,7 +163,8 @@ final class AccessModule implements AutoCloseable {
                 new ReviewResource(authenticator, reviews, shares),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
-                new ShareResource(authenticator, shares, accounts, config.url(), clock),
+                new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
+                        new Recipients(database), policies(), config.url(), clock),
                 new SearchResource(authenticator, search),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 policy.resource(),

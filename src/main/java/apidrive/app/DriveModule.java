@@ -66,6 +66,7 @@ import apidrive.directory.s3.Lifecycles;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.VersionLocks;
+import apidrive.directory.share.EndedSharesJob;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
 import apidrive.directory.webhook.BucketNotifications;
@@ -165,6 +166,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
+        jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(inline);
         jobs.addAll(hifadhi.jobs());
         this.receivers =

@@ -25,8 +25,8 @@ import apidrive.api.sync.sharing.ShareRoutes;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.Trash;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.share.Recipients;
 import apidrive.directory.share.ShareUpdates;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
@@ -52,15 +52,15 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new ShareProperties(database, url),
                 new FileProperties()));
         return new SyncProtocol(List.of(
-                new ServerRoutes(),
+                new ServerRoutes(access.policies()),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
                 new UserRoutes(new Profiles(database)),
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives, responder),
                 new TrashRoutes(database, drives, deleted),
                 previews,
-                new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory), url,
-                        context.clock()),
-                new RecipientRoutes(new Accounts(database)),
+                new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory, database),
+                        url, context.clock()),
+                new RecipientRoutes(new Recipients(database)),
                 new InternalLinkRoutes(database),
                 new SearchField(database, access.search()),
                 new TreeRoutes(database, dav, listings, drives, responder, new FavouriteMethods(favourites, listings),

@@ -82,8 +82,9 @@ public final class AddedRows {
         addRewritten(rows * RowUsage.ROW_BYTES);
     }
 
-    /** Counts a row of the log, and returns it. */
-    ChangeTable.Row addLog(Caller caller, Event event) {
+    /** Counts a row of the log, and returns it. The name of a sender becomes its detail. */
+    ChangeTable.Row addLog(Caller caller, Event given) {
+        Event event = given.detail().or(caller::sender).map(given::withDetail).orElse(given);
         addLogText(RowUsage.ROW_BYTES + event.textBytes());
         return new ChangeTable.Row(caller, event, this::addLogText);
     }

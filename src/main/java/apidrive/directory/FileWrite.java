@@ -120,7 +120,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
 
     private VersionRows.NewVersion row(FilePath path, long file, FileVersion version) {
         change.rows().addVersion(version);
-        return new VersionRows.NewVersion(file, version, s3, change.caller().account(),
+        return new VersionRows.NewVersion(file, version, s3, change.caller().account(), change.caller().sender(),
                 change.caller().ownerId(path));
     }
 

@@ -23,6 +23,7 @@ import apidrive.directory.history.Quota;
 import apidrive.directory.history.TrashGroups;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
+import apidrive.directory.log.VisibleLog;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -36,7 +37,7 @@ public final class Trash {
 
     /** Has only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id, deleted_by
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > ?
                AND (? AND COALESCE(moved_at, deleted_at) > ?
@@ -66,9 +67,10 @@ public final class Trash {
      * @param isPartial whether files are missing, or older than they were then
      * @param isMoved   whether it was not deleted, but moved onto another file or to another space
      * @param group     the same for all items that were {@linkplain TrashGroups deleted together}
+     * @param deletedBy the name of the caller that deleted it; empty for callers that the log would not tell either
      */
     public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt, boolean isPartial,
-            boolean isMoved, UUID group) {
+            boolean isMoved, UUID group, Optional<String> deletedBy) {
     }
 
     /**
@@ -138,7 +140,7 @@ public final class Trash {
         return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
             PageBuilder<Item> page = new PageBuilder<>(limit, item -> item.path().pageBytes());
-            return page.read(connection, PAGE, row -> item(space, row), top.space(), directory.now(),
+            return page.read(connection, PAGE, row -> item(space, row, caller), top.space(), directory.now(),
                     top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
                     caller.subjects(connection), after, page.wanted());
         });
@@ -202,7 +204,8 @@ public final class Trash {
         Connection connection = change.connection();
         Caller caller = change.caller();
         Found top = PathLookup.find(connection, FilePath.parse(folder.space(), ""), caller);
-        List<Item> found = Sql.rows(connection, OF_GROUP, row -> item(folder.space(), row), top.space(), change.now(),
+        List<Item> found = Sql.rows(connection, OF_GROUP, row -> item(folder.space(), row, change.caller()),
+                top.space(), change.now(),
                 top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
                 caller.subjects(connection), group, folder.toString(),
                 after.map(item -> FolderRows.bytes(item.path())).orElse(-1),
@@ -281,10 +284,12 @@ public final class Trash {
                 .orElseThrow(() -> missing(number)).equals(History.NO_END);
     }
 
-    private static Item item(String space, ResultSet row) throws SQLException {
+    private static Item item(String space, ResultSet row, Caller caller) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
-                Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7), row.getObject(8, UUID.class));
+                Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7), row.getObject(8, UUID.class),
+                Optional.ofNullable(row.getString(9)).filter(client -> VisibleLog.seesActors(caller, path))
+                        .map(TrashGroups::name));
     }
 
     private Item item(String space, long number, Caller caller) {

@@ -16,15 +16,15 @@ import apidrive.common.sql.Sql;
 final class VersionRows {
     private static final String GIVEN = """
             unnest(?::bigint[], ?::integer[], ?::uuid[], ?::text[], ?::jsonb[], ?::jsonb[], ?::numeric[], ?::boolean[],
-                   ?::uuid[], ?::text[], ?::uuid[], ?::jsonb[], ?::jsonb[])
+                   ?::uuid[], ?::text[], ?::uuid[], ?::jsonb[], ?::jsonb[], ?::text[])
             AS given (entry, version, content, media_type, headers, metadata, mtime, executable, modified_by, owner,
-                      s3_id, s3_tags, s3_checksum),
+                      s3_id, s3_tags, s3_checksum, sender),
             (SELECT ?::integer, ?::timestamptz) AS common (space, now)""";
     private static final String INSERT = """
             INSERT INTO directory.version (entry, version, content, media_type, headers, metadata, mtime, executable,
-                                          modified_by, owner, s3_id, s3_tags, s3_checksum, space, stored_at)
+                                          modified_by, owner, s3_id, s3_tags, s3_checksum, sender, space, stored_at)
             SELECT entry, version, content, media_type, headers, metadata, mtime, executable, modified_by, owner,
-                   s3_id, COALESCE(s3_tags, '{}'), s3_checksum, space, now
+                   s3_id, COALESCE(s3_tags, '{}'), s3_checksum, sender, space, now
               FROM %s""".formatted(GIVEN);
     /** The version keeps its S3 id, which also tells whether S3 wrote it first. */
     private static final String REWRITE = """
@@ -51,7 +51,8 @@ final class VersionRows {
      * @param s3    empty if another protocol writes it
      * @param owner null in a private space
      */
-    record NewVersion(long entry, FileVersion version, Optional<S3Columns> s3, Optional<UUID> author, String owner) {
+    record NewVersion(long entry, FileVersion version, Optional<S3Columns> s3, Optional<UUID> author,
+            Optional<String> sender, String owner) {
         private UUID s3Id() {
             return s3.isPresent() ? s3.get().id().orElse(null) : UUID.randomUUID();
         }
@@ -113,6 +114,6 @@ final class VersionRows {
                 Sql.array(connection, "text", rows, row -> row.s3().map(s3 -> FileRows.json(s3.tags())).orElse(null)),
                 Sql.array(connection, "text", rows,
                         row -> FileRows.json(row.s3().map(S3Columns::checksum).orElse(Map.of()))),
-                space, now);
+                Sql.array(connection, "text", rows, row -> row.sender().orElse(null)), space, now);
     }
 }

@@ -25,13 +25,15 @@ public final class ShareDocuments {
     public static Document share(Share share, Optional<String> url) {
         return new Document().with("Id", share.id().toString()).with("Space", share.path().space())
                 .with("Path", share.path().toString()).with("Kind", share.kind())
-                .with("With", share.with().orElse(null)).with("Rights", share.rights().texts())
+                .with("With", share.with().orElse(null))
+                .with("WithDisplayName", share.withDisplayName().orElse(null)).with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null)).with("CreatedBy", share.createdBy())
                 .with("CreatedAt", share.createdAt())
                 .with("HasPassword", share.hasPassword())
                 .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
                 .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
-                .with("IsInTrash", share.isInTrash()).with("IsSuspended", share.isSuspended())
+                .with("IsInTrash", share.isInTrash()).with("State", share.state().text())
+                .with("BreaksRules", share.link().filter(Share.Link::breaksRules).isPresent())
                 .with("Url", url.orElse(null));
     }
 }

@@ -12,12 +12,14 @@ import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
-import apidrive.directory.account.Accounts;
+import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.share.Recipients;
 import apidrive.directory.share.Share;
+import apidrive.directory.share.ShareUpdates;
 import apidrive.directory.share.Shares;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
@@ -27,6 +29,7 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -42,15 +45,20 @@ public final class ShareResource {
 
     private final Authenticator authenticator;
     private final Shares shares;
-    private final Accounts accounts;
+    private final ShareUpdates updates;
+    private final Recipients recipients;
+    private final Policies policies;
     private final URI url;
     private final InstantSource clock;
 
     /** Links begin with {@code url}. */
-    public ShareResource(Authenticator authenticator, Shares shares, Accounts accounts, URI url, InstantSource clock) {
+    public ShareResource(Authenticator authenticator, Shares shares, ShareUpdates updates, Recipients recipients,
+            Policies policies, URI url, InstantSource clock) {
         this.authenticator = authenticator;
         this.shares = shares;
-        this.accounts = accounts;
+        this.updates = updates;
+        this.recipients = recipients;
+        this.policies = policies;
         this.url = url;
         this.clock = clock;
     }
@@ -62,27 +70,46 @@ public final class ShareResource {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
         Fields fields = new Fields(body)
                 .only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password", "MaxDownloads");
-        Rights rights = new Rights(fields.texts("Rights").orElse(List.of(Right.READ.text())).stream().map(Right::parse)
-                .collect(Collectors.toSet()));
+        Rights rights = rights(fields.texts("Rights").orElse(List.of(Right.READ.text())));
         Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")),
                 rights, fields.future("EndsAt", clock.instant()));
-        Optional<String> password = fields.text("Password");
-        Optional<Integer> limit = fields.number("MaxDownloads", 1, Integer.MAX_VALUE).map(Long::intValue);
+        Optional<String> password = password(fields);
+        Optional<Integer> limit = maxDownloads(fields);
         String kind = fields.text("Kind").orElse(fields.text("With").isPresent() ? "account" : LINK);
-        if (password.filter(String::isEmpty).isPresent()) {
-            throw MALFORMED.because("Password is empty; leave it out for a link without a password");
-        }
         if (fields.text("With").isPresent() && (kind.equals(LINK) || kind.equals(Subjects.EVERYBODY))) {
             throw MALFORMED.because("With is allowed only if Kind is account or address");
         }
         if (kind.equals(LINK)) {
             Share link = shares.createLink(grant, password, limit, caller);
-            return describe(link, shares.secretOfNew(link));
+            return describe(link, shares.secretOfNew(link), caller);
         }
         if (password.isPresent() || limit.isPresent()) {
             throw MALFORMED.because("only a link can have a password or a download limit");
         }
-        return describe(shares.create(grant, subject(kind, fields), caller), Optional.empty());
+        return describe(shares.create(grant, subject(kind, fields), caller), Optional.empty(), caller);
+    }
+
+    /** Changes the members that the body has; null removes an end, a password or a limit. A link keeps its URL. */
+    @PATCH
+    @Path("shares/{id}")
+    @Consumes(Format.JSON_TYPE)
+    public Document update(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        Fields fields = new Fields(body).only("Rights", "EndsAt", "Password", "MaxDownloads");
+        Share share = updates.update(Fields.id(id), new ShareUpdates.Update(
+                fields.texts("Rights").map(ShareResource::rights),
+                Optional.of(fields.future("EndsAt", clock.instant())).filter(end -> fields.has("EndsAt")),
+                Optional.of(password(fields)).filter(password -> fields.has("Password")),
+                Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads"))), caller);
+        return describe(share, shares.secret(share, caller), caller);
+    }
+
+    /** Says what administrators demand of links. */
+    @GET
+    @Path("shares/rules")
+    public Document rules(@Context HttpServletRequest request) {
+        authenticator.requireAccountOrAdministrator(request);
+        return policies.current().links().addTo(new Document());
     }
 
     @GET
@@ -121,16 +148,30 @@ public final class ShareResource {
     /** Suggests accounts and groups to share with. */
     @GET
     @Path("people")
-    public List<Document> people(@QueryParam("prefix") @DefaultValue("") String prefix,
-            @Context HttpServletRequest request) {
+    public List<Document> people(@QueryParam("q") @DefaultValue("") String text, @Context HttpServletRequest request) {
         authenticator.requireAccountOrAdministrator(request);
-        return accounts.suggest(prefix).stream().map(account -> new Document().with("Name", account.name())
+        return recipients.search(text).stream().map(account -> new Document().with("Name", account.name())
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())).toList();
+    }
+
+    private static Rights rights(List<String> names) {
+        return new Rights(names.stream().map(Right::parse).collect(Collectors.toSet()));
+    }
+
+    private static Optional<String> password(Fields fields) {
+        if (fields.text("Password").filter(String::isEmpty).isPresent()) {
+            throw MALFORMED.because("Password is empty; send null for a link without a password");
+        }
+        return fields.text("Password");
+    }
+
+    private static Optional<Integer> maxDownloads(Fields fields) {
+        return fields.number("MaxDownloads", 1, Integer.MAX_VALUE).map(Long::intValue);
     }
 
     private String subject(String kind, Fields fields) {
         return switch (kind) {
-            case "account" -> Subjects.account(accounts.get(fields.required("With")).id());
+            case "account" -> Subjects.account(recipients.get(fields.required("With")).id());
             case "address" -> Subjects.address(fields.text("With").filter(text -> !text.contains("/"))
                     .flatMap(ClientAddresses::canonical)
                     .orElseThrow(() -> MALFORMED.because("With must be a single IP address")));
@@ -140,10 +181,11 @@ public final class ShareResource {
     }
 
     private Document page(Page<Share> page, Caller caller) {
-        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, caller)));
+        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, caller), caller));
     }
 
-    private Document describe(Share share, Optional<String> secret) {
-        return ShareDocuments.share(share, secret.map(text -> url + "/s/" + text));
+    private Document describe(Share share, Optional<String> secret, Caller caller) {
+        return ShareDocuments.share(share, secret.map(text -> url + "/s/" + text)).with("MayChange",
+                ShareUpdates.mayChange(share, caller) && !share.isSuspended() && !share.isInTrash());
     }
 }

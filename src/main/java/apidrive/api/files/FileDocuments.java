@@ -89,7 +89,7 @@ public final class FileDocuments {
         return new Document().with("Number", item.number()).with("Path", item.path().toString())
                 .with("Kind", item.path().isFolder() ? "folder" : "file").with("DeletedAt", item.deletedAt())
                 .with("EndsAt", item.endsAt()).with("IsPartial", item.isPartial()).with("IsMoved", item.isMoved())
-                .with("Group", item.group().toString());
+                .with("Group", item.group().toString()).with("DeletedBy", item.deletedBy().orElse(null));
     }
 
     /** The strong entity tag, in its quotes: the SHA-256 of the bytes, or their composite hash. */

@@ -114,8 +114,10 @@ public final class FilesHandler extends FileRoutes {
             if (drive.caller().isAdministrator()) {
                 info.with("Root", version.object().id());  // also of private bytes, which the block list needs
             }
+            Optional<Listing.Authored> written = parts.listing().author(path, drive.caller(), version);
             return request.answer(info.with("Id", Long.toString(parts.listing().id(path, drive.caller())))
-                    .with("ModifiedBy", parts.listing().author(path, drive.caller(), version).orElse(null))
+                    .with("ModifiedBy", written.flatMap(Listing.Authored::author).orElse(null))
+                    .with("SentBy", written.flatMap(Listing.Authored::sender).orElse(null))
                     .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }
         OpenFile file = drive.open(path, request.version());
@@ -154,7 +156,8 @@ public final class FilesHandler extends FileRoutes {
         Page<Listing.Authored> page =
                 parts.listing().versions(path, drive.caller(), request.afterVersion(), request.limit());
         return FileDocuments.page(page, one -> FileDocuments.file(path.name(), one.version())
-                .with("ModifiedBy", one.author().orElse(null)), one -> one.version().number());
+                .with("ModifiedBy", one.author().orElse(null)).with("SentBy", one.sender().orElse(null)),
+                one -> one.version().number());
     }
 
     /** Writes a file, or creates a folder. The answer for a new one contains {@code secret}, which may be null. */

@@ -35,6 +35,8 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class LinkHandler extends FileRoutes {
     private static final String PATH = "/s";
     private static final String COOKIE = "apidrive_link";
+    /** The name of the person who adds files, percent-encoded. */
+    private static final String SENDER = "Apidrive-Sender";
     private static final int MAX_UNLOCK_BYTES = 16_384;
 
     private final Links links;
@@ -64,7 +66,8 @@ public final class LinkHandler extends FileRoutes {
             throw notFound(inLink);
         }
         FileRequest sent = new FileRequest(http, shared.resolve(inLink.toString()));
-        Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http)), http);
+        Optional<String> sender = Optional.ofNullable(http.getHeader(SENDER)).map(FileUrl::decoded);
+        Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http), sender), http);
         try {
             FileRequest request = resolveId(sent, drive);
             return asPrivate(switch (http.getMethod()) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import apidrive.common.wire.Document;
+import apidrive.directory.policy.LinkRules;
 
 /** The features that this server announces. An app uses whatever is announced, so this lists only what is built. */
 final class Capabilities {
@@ -15,24 +16,28 @@ final class Capabilities {
     private Capabilities() {
     }
 
-    static Document all() {
+    static Document all(LinkRules links) {
         return new Document()
                 .with("core", new Document().with("pollinterval", POLL_INTERVAL.toMillis())
                         .with("webdav-root", "remote.php/webdav"))
                 .with("checksums", new Document().with("supportedTypes", List.of("SHA1", "SHA256", "MD5", "ADLER32"))
                         .with("preferredUploadType", "SHA1"))
-                .with("files_sharing", sharing())
+                .with("files_sharing", sharing(links))
                 .with("dav", dav())
                 .with("files", files());
     }
 
-    private static Document sharing() {
+    private static Document sharing(LinkRules links) {
+        boolean needsEnd = links.maxDays().isPresent();
+        Document end = new Document().with("enabled", needsEnd).with("enforced", needsEnd);
+        links.maxDays().ifPresent(days -> end.with("days", days));
         return new Document().with("api_enabled", true).with("default_permissions", READ_AND_SHARE)
                 .with("resharing", false).with("group_sharing", true)
                 .with("user", new Document().with("send_mail", false))
                 .with("public", new Document().with("enabled", true).with("multiple_links", true)
                         .with("upload", true).with("upload_files_drop", true).with("send_mail", false)
-                        .with("password", new Document().with("enforced", false)));
+                        .with("password", new Document().with("enforced", links.needsPassword()))
+                        .with("expire_date", end));
     }
 
     private static Document dav() {

@@ -5,11 +5,12 @@ import java.util.Map;
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.policy.Policies;
 import apidrive.http.Answer;
 import apidrive.http.route.Route;
 
 /** Says what this server is, and what it can do. None of that is secret, so these routes need no sign-in. */
-public final class ServerRoutes implements SyncRoutes {
+public record ServerRoutes(Policies policies) implements SyncRoutes {
     /** The version of Nextcloud whose protocol this is. The apps warn of old ones, so raise it now and then. */
     private static final int MAJOR = 32;
     private static final String VERSION = MAJOR + ".0.0";
@@ -17,7 +18,7 @@ public final class ServerRoutes implements SyncRoutes {
 
     @Override
     public Map<String, Route> routes() {
-        return Map.of("/status.php", ServerRoutes::status, "/ocs/cloud/capabilities", ServerRoutes::capabilities,
+        return Map.of("/status.php", ServerRoutes::status, "/ocs/cloud/capabilities", this::capabilities,
                 "/drive/status.php", ServerRoutes::redirectFromPage,
                 "/account/status.php", ServerRoutes::redirectFromPage,
                 "/index.php/204", call -> Answer.of(204));  // by which an app recognizes a captive portal
@@ -36,10 +37,11 @@ public final class ServerRoutes implements SyncRoutes {
         return Answer.of(301).with("Location", call.driveUrl() + "/status.php");
     }
 
-    private static Answer capabilities(SyncCall call) {
+    private Answer capabilities(SyncCall call) {
         call.requireMethod("GET", "HEAD");
         Document version = new Document().with("major", MAJOR).with("minor", 0).with("micro", 0)
                 .with("string", VERSION).with("edition", "").with("extendedSupport", false);
-        return Ocs.ok(new Document().with("version", version).with("capabilities", Capabilities.all()), call.http());
+        return Ocs.ok(new Document().with("version", version)
+                .with("capabilities", Capabilities.all(policies.current().links())), call.http());
     }
 }

@@ -9,7 +9,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -34,7 +33,6 @@ public final class Accounts {
     /** The name of the account that owns the access key from the settings. No other account can have it. */
     public static final String OF_SETTINGS = "s3";
 
-    private static final int MAX_SUGGESTIONS = 20;
     private static final int MAX_BY_REGISTRATION = 100_000;  // accounts in the drive; administrators can add more
     private static final String SELECT = """
             SELECT account, name, display_name, is_group, is_administrator, is_disabled,
@@ -51,9 +49,6 @@ public final class Accounts {
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
     private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
-    private static final String BY_PREFIX = SELECT + """
-            WHERE NOT is_disabled AND (starts_with(name, ?) OR starts_with(lower(display_name), ?))
-            ORDER BY name LIMIT ?""";
     private static final String INSERT = """
             INSERT INTO directory.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
@@ -91,12 +86,6 @@ public final class Accounts {
                     account -> PageLimit.bytes(account.displayName() + account.members()));
             return page.read(connection, ALL, Accounts::account, last.map(Account::name).orElse(""), page.wanted());
         }));
-    }
-
-    /** Returns up to 20 groups and enabled accounts whose name or display name begins with {@code prefix}. */
-    public List<Account> suggest(String prefix) {
-        String lower = prefix.isBlank() ? "" : Account.label(prefix).toLowerCase(Locale.ROOT);
-        return database.rows(BY_PREFIX, Accounts::account, lower, lower, MAX_SUGGESTIONS);
     }
 
     /** Returns the account or group with this name, ignoring case. Throws NOT_FOUND. */

@@ -29,7 +29,7 @@ import apidrive.directory.right.Rights;
 /** Reads files and folders of the directory. Methods throw FILE_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Listing {
     private static final String VERSIONS = """
-            SELECT %s, (SELECT name FROM directory.account WHERE account = modified_by) AS author
+            SELECT %s, (SELECT name FROM directory.account WHERE account = modified_by) AS author, sender
               FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version < ? AND %s
              ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
@@ -38,8 +38,13 @@ public final class Listing {
     private static final String ANY_RESET = """
             SELECT FROM directory.account WHERE reset_at > now() - ?::interval - interval '10 minutes' LIMIT 1""";
 
-    /** A version without metadata, and the name of the account that wrote it. Anonymous callers get no name. */
-    public record Authored(FileVersion version, Optional<String> author) {
+    /**
+     * A version without metadata, and who wrote it. Anonymous callers get no name.
+     *
+     * @param author the name of the account
+     * @param sender the name that the user of a link gave
+     */
+    public record Authored(FileVersion version, Optional<String> author, Optional<String> sender) {
     }
 
     /** A folder and the caller's rights to it. {@code isCurrent} is as in {@link PathDetails}. */
@@ -129,13 +134,13 @@ public final class Listing {
                 connection -> PathLookup.find(connection, file, caller)).rights().has(Right.READ);
     }
 
-    /** Returns the name of the account that wrote a version of a file. Anonymous callers get none. */
-    public Optional<String> author(FilePath file, Caller caller, FileVersion version) {
+    /** Returns who wrote a version of a file; empty for anonymous callers. */
+    public Optional<Authored> author(FilePath file, Caller caller, FileVersion version) {
         if (!seesAuthors(caller)) {
             return Optional.empty();
         }
         return versions(file, caller, version.number() + 1, PageLimit.ofAnswer(1)).items().stream()
-                .filter(one -> one.version().number() == version.number()).findAny().flatMap(Authored::author);
+                .filter(one -> one.version().number() == version.number()).findAny();
     }
 
     /** Returns a page of a file's {@link VisibleHistory} with numbers below {@code before}, the newest first. */
@@ -144,7 +149,8 @@ public final class Listing {
             Found found = PathLookup.require(connection, file, caller);
             PageBuilder<Authored> page = new PageBuilder<>(limit, one -> one.version().textBytes());
             return page.read(connection, VERSIONS, row -> new Authored(FileRows.version(row, file.name()),
-                    Optional.ofNullable(seesAuthors(caller) ? row.getString("author") : null)), found.space(),
+                    Optional.ofNullable(seesAuthors(caller) ? row.getString("author") : null),
+                    Optional.ofNullable(seesAuthors(caller) ? row.getString("sender") : null)), found.space(),
                     found.last(), before, VisibleHistory.start(connection, found, caller, Right.SEE), page.wanted());
         });
     }

@@ -16,7 +16,7 @@ import apidrive.common.name.FileName;
  * @param likePatterns a quick first filter for {@code lower_key}
  * @param regex        the exact filter for {@code key}
  */
-record NamePattern(String[] likePatterns, String regex) {
+public record NamePattern(String[] likePatterns, String regex) {
     private static final int MAX_TEXT_LENGTH = 255;
     private static final int LAST_ASCII = 127;
 
@@ -52,7 +52,7 @@ record NamePattern(String[] likePatterns, String regex) {
     }
 
     /** Returns the exact filter. It lists the cases of each letter, so the database's locale does not matter. */
-    private static String regex(String text) {
+    public static String regex(String text) {
         return text.codePoints().mapToObj(point -> cases(point).mapToObj("\\U%08X"::formatted)
                 .collect(Collectors.joining("", "[", "]"))).collect(Collectors.joining());
     }

@@ -11,7 +11,8 @@ import apidrive.directory.Action;
  *
  * @param target  the file or folder; for a move or copy, the new one
  * @param source  where a move or copy came from, in the same space
- * @param detail  the recipient and rights of a share, the name of a tag, or {@link #OTHER_SPACE}
+ * @param detail  the recipient and rights of a share, the name of a tag or of a link's sender, or
+ *                {@link #OTHER_SPACE}
  * @param removal what S3 calls the deletion, if it concerns a version; webhooks send that, whatever the action is
  */
 public record Event(Action action, EntryPath target, Optional<EntryPath> source, Optional<String> detail,

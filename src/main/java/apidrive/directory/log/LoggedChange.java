@@ -18,7 +18,7 @@ import apidrive.directory.Action;
  * @param entry    number of the file or folder; empty if the path had none
  * @param path     below the space; empty after a move to a place that the caller may not see
  * @param oldPath  the source of a move or copy; empty for other actions, or if the caller may not see it
- * @param detail   the recipient and rights of a share, the name of a tag, or a lifecycle rule
+ * @param detail   the recipient and rights of a share, the name of a tag or of a link's sender, or a lifecycle rule
  * @param files    the files whose place or content has changed
  */
 public record LoggedChange(long position, Instant at, Optional<String> actor, Action action, Optional<Long> entry,

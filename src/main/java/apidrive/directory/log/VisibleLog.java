@@ -50,7 +50,7 @@ public final class VisibleLog {
                 SELECT ?::jsonb, ?::bigint, ?::text, ?::boolean, ?::boolean)
             SELECT position, at, CASE WHEN sees_actors THEN actor END AS actor, action, entry, is_folder, files,
                    CASE WHEN sees_path THEN path END AS path, CASE WHEN sees_old_path THEN old_path END AS old_path,
-                   detail
+                   CASE WHEN sees_actors OR NOT starts_with(actor, 'link ') THEN detail END AS detail
               FROM directory.change, LATERAL (
                    SELECT sees_shares, sees_actors, %s AS sees_path, old_path IS NOT NULL AND %s AS sees_old_path
                      FROM viewer OFFSET 0) AS seen
@@ -69,7 +69,7 @@ public final class VisibleLog {
         this.top = top;
         this.caller = caller;
         this.starts = starts;
-        this.seesActors = caller.isAdministrator() || caller.account().isPresent() && !top.path().isPublic();
+        this.seesActors = seesActors(caller, top.path());
         this.hasReads = false;
     }
 
@@ -94,6 +94,11 @@ public final class VisibleLog {
         return Sql.first(connection, STARTS, row -> Optional.ofNullable(row.getString(1)),
                 account.subjects(connection), top.space()).orElseThrow()
                 .map(starts -> new VisibleLog(top, caller, Optional.of(starts)));
+    }
+
+    /** Whether the caller may know who has changed what it sees at this path. */
+    public static boolean seesActors(Caller caller, FilePath path) {
+        return caller.isAdministrator() || caller.account().isPresent() && !path.isPublic();
     }
 
     /** Returns a log that also has the reads of administrators, if the caller sees the whole space. */

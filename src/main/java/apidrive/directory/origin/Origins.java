@@ -42,9 +42,12 @@ public final class Origins {
             "SELECT account FROM directory.origin WHERE token = ? AND account IS NOT NULL";
     private static final String DELETE =
             "DELETE FROM directory.origin WHERE kind = ? AND target = ? AND space IS NOT DISTINCT FROM ?::integer";
-    private static final String DELETE_EARLIER =
-            DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) AND (NOT ? OR credential = ?::uuid)"
-            + " RETURNING needs_review";
+    /** The origin of a session has the credential that opened it, or none. */
+    private static final String DELETE_EARLIER = DELETE + """
+             AND (? OR account IS NOT DISTINCT FROM ?::uuid)
+            AND (NOT ? OR credential IS NOT DISTINCT FROM
+                          COALESCE(?::uuid, (SELECT credential FROM directory.session WHERE id = ?::uuid)))
+            RETURNING needs_review""";
     /**
      * Inserts nothing if the credential or session has ended since the request was authenticated, or if the account
      * behind a token is not the one that was locked: a token can be deleted and imported, or suspended and kept.
@@ -133,7 +136,8 @@ public final class Origins {
             addSponsor(connection, target.id(), account.get());
         }
         boolean wasInReview = Sql.rows(connection, DELETE_EARLIER, row -> row.getBoolean(1), kind.text(), target.id(),
-                space, !kind.hasSeveralOrigins(), account.orElse(null), isAddition, credential).contains(true);
+                space, !kind.hasSeveralOrigins() && !isAddition, account.orElse(null), isAddition, credential, session)
+                .contains(true);
         boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
                 account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
                 credential, account.orElse(null), session, actor.account().orElse(null))

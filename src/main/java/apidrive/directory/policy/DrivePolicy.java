@@ -19,19 +19,20 @@ import java.util.Optional;
  * @param mayPeopleAddStores whether accounts that are not administrators can add clouds and desktop members
  * @param allowsPublicBuckets whether S3's policies and ACLs can allow anything to everybody, or to all accounts
  * @param maxRetentionDays   the longest retention of object lock that a client can set, 1 to 100,000 days
+ * @param links              what is demanded of links
  */
 public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
         boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores,
-        boolean allowsPublicBuckets, int maxRetentionDays) {
+        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links) {
     private static final int DEFAULT_RETENTION_DAYS = 365;
     private static final int MAX_DAYS = 100_000;  // far beyond any law, and within the years that clients can read
 
     /** The policy of a new drive. */
     public static final DrivePolicy OPEN = new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS,
-            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS);
+            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE);
     /** What a node assumes until it has learned the policy of the drive that it joins. */
     public static final DrivePolicy PRIVATE = new DrivePolicy(true, PublicAccess.NONE, List.of(), false,
-            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS);
+            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE);
 
     public static final String PUBLIC_ACCESS = "PublicAccess";
     public static final String OLDER_PROTOCOLS = "OlderProtocols";
@@ -40,6 +41,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public static final String PEOPLE_ADD_STORES = "PeopleAddStores";
     public static final String PUBLIC_BUCKETS = "PublicBuckets";
     public static final String MAX_RETENTION_DAYS = "MaxRetentionDays";
+    public static final String LINKS_NEED_PASSWORD = "LinksNeedPassword";
+    public static final String MAX_LINK_DAYS = "MaxLinkDays";
     private static final String IS_CLAIMED = "IsClaimed";
 
     public DrivePolicy {
@@ -62,23 +65,24 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     }
 
     public Document toDocument() {
-        return new Document().with(IS_CLAIMED, isClaimed).with(PUBLIC_ACCESS, publicAccess.text())
+        return links.addTo(new Document().with(IS_CLAIMED, isClaimed).with(PUBLIC_ACCESS, publicAccess.text())
                 .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
                 .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
-                .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays);
+                .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays));
     }
 
     /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
     public DrivePolicy with(Document changes) {
-        boolean hasQuota = changes.members().keySet().stream().anyMatch(DEFAULT_QUOTA::equalsIgnoreCase);
         return new DrivePolicy(flag(changes, IS_CLAIMED).orElse(isClaimed),
                 changes.get(PUBLIC_ACCESS).map(DrivePolicy::access).orElse(publicAccess),
                 changes.get(OLDER_PROTOCOLS).map(DrivePolicy::systems).orElse(olderProtocols),
                 flag(changes, REGISTRATION).orElse(isRegistrationOpen),
-                hasQuota ? changes.get(DEFAULT_QUOTA).map(DrivePolicy::bytes) : defaultQuota,
+                has(changes, DEFAULT_QUOTA) ? changes.get(DEFAULT_QUOTA).map(DrivePolicy::bytes) : defaultQuota,
                 flag(changes, PEOPLE_ADD_STORES).orElse(mayPeopleAddStores),
                 flag(changes, PUBLIC_BUCKETS).orElse(allowsPublicBuckets),
-                changes.get(MAX_RETENTION_DAYS).map(DrivePolicy::days).orElse(maxRetentionDays));
+                days(changes, MAX_RETENTION_DAYS).orElse(maxRetentionDays),
+                new LinkRules(flag(changes, LINKS_NEED_PASSWORD).orElse(links.needsPassword()),
+                        has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays()));
     }
 
     /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
@@ -87,7 +91,12 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
                 olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
                 isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores,
-                allowsPublicBuckets, maxRetentionDays);
+                allowsPublicBuckets, maxRetentionDays, links);
+    }
+
+    /** Whether the document has this member, even if its value is null. */
+    private static boolean has(Document changes, String member) {
+        return changes.members().keySet().stream().anyMatch(member::equalsIgnoreCase);
     }
 
     private static Optional<Boolean> flag(Document changes, String member) {
@@ -109,10 +118,14 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 OLDER_PROTOCOLS + " must be a list with any of " + String.join(", ", ProtocolName.OLDER_SYSTEMS));
     }
 
-    private static int days(Object value) {
+    private static Optional<Integer> days(Document changes, String member) {
+        return changes.get(member).map(value -> days(member, value));
+    }
+
+    private static int days(String member, Object value) {
         long days = value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : 0;
         if (days < 1 || days > MAX_DAYS) {
-            throw MALFORMED.because(MAX_RETENTION_DAYS + " must be a whole number from 1 to " + MAX_DAYS);
+            throw MALFORMED.because(member + " must be a whole number from 1 to " + MAX_DAYS);
         }
         return (int) days;
     }

@@ -31,10 +31,11 @@ import apidrive.directory.account.Audit;
  * @param limit           the limit of that credential, which {@link apidrive.directory.PathLookup} applies
  * @param owner           against which its public files and objects count
  * @param session         id of the session, if the client sent a cookie or a JWT
+ * @param sender          the name that the user of a link has given, which is not verified
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
-        CredentialLimit limit, Owner owner, Optional<UUID> session) {
+        CredentialLimit limit, Owner owner, Optional<UUID> session, Optional<String> sender) {
     /** The job that applies the lifecycle rules of buckets. No account has a blank in its name. */
     public static final Caller LIFECYCLE =
             new Caller("lifecycle rule", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
@@ -48,13 +49,13 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         this(name, client, isAdministrator, account, secret, otherSubjects, Set.of(), Optional.empty(),
                 CredentialLimit.NONE, account.map(Owner::ofAccount)
                         .orElseGet(() -> isAdministrator ? Owner.OPERATOR : Owner.ofAddress(client, false)),
-                Optional.empty());
+                Optional.empty(), Optional.empty());
     }
 
     /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
     public static Caller ofProtocol(String name, String client, Owner owner) {
         return new Caller(name, client, false, Optional.empty(), Optional.empty(), List.of(Subjects.PROTOCOL),
-                Set.of(), Optional.empty(), CredentialLimit.NONE, owner, Optional.empty());
+                Set.of(), Optional.empty(), CredentialLimit.NONE, owner, Optional.empty(), Optional.empty());
     }
 
     public static Caller ofSubject(String name, String client, String subject) {
@@ -63,25 +64,30 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     public Caller withLockTokens(Set<UUID> tokens) {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential, limit,
-                owner, session);
+                owner, session, sender);
+    }
+
+    public Caller withSender(Optional<String> given) {
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential, limit,
+                owner, session, given);
     }
 
     public Caller withSubject(String subject) {
         return new Caller(name, client, isAdministrator, account, secret,
                 Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential, limit,
-                owner, session);
+                owner, session, sender);
     }
 
     /** Returns the caller with all rights of its account. The code that calls this must apply the limit itself. */
     public Caller withoutLimit() {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential,
-                CredentialLimit.NONE, owner, session);
+                CredentialLimit.NONE, owner, session, sender);
     }
 
     /** Returns the caller with only the rights that its account, its groups and its address have. */
     public Caller withoutAdministration() {
         return new Caller(name, client, false, account, secret, otherSubjects, lockTokens, credential, limit, owner,
-                session);
+                session, sender);
     }
 
     /**
@@ -115,7 +121,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     /** Returns the caller with the session that was just opened for it. */
     public Caller withSession(UUID id) {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential, limit,
-                owner, Optional.of(id));
+                owner, Optional.of(id), sender);
     }
 
     /** Returns the caller as the audit log and the origins of things name it. */

@@ -1,6 +1,7 @@
 package apidrive.directory.share;
 
 import static apidrive.common.problem.Problem.LINK_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -20,10 +21,9 @@ public final class Links {
     /** What a link with a limit may still send, in whole files. Rounding hides that thirds do not add up to 1. */
     private static final String UNSENT = "round(2::bigint * max_downloads - sent, 15)";
     private static final String HAS_DOWNLOADS = "(max_downloads IS NULL OR downloads < max_downloads)";
-    private static final String FIND = Share.SELECT + """
-            WHERE subject = ? AND top = '/' AND author.is_disabled IS NOT TRUE AND (may_see OR may_add)
-              AND (ends_at IS NULL OR ends_at > now()) AND %s AND (%s > 0) IS NOT FALSE"""
-            .formatted(HAS_DOWNLOADS, UNSENT);
+    /** A constant, so that {@link Share} can use it without loading this class. */
+    static final String IS_USED_UP = "(NOT " + HAS_DOWNLOADS + " OR (" + UNSENT + " <= 0) IS TRUE)";
+    private static final String FIND = Share.SELECT + "WHERE subject = ? AND state = 'active'";
     private static final String LEFT = """
             SELECT least(max_downloads - downloads, floor(%s)) FROM directory.share WHERE id = ?""".formatted(UNSENT);
     private static final String RESERVE = """
@@ -32,12 +32,14 @@ public final class Links {
     private static final String RELEASE = "UPDATE directory.share SET sent = sent - ?::numeric WHERE id = ?";
     private static final String COUNT =
             "UPDATE directory.share SET downloads = downloads + 1 WHERE id = ? AND " + HAS_DOWNLOADS;
+    private static final int MAX_SENDER = 64;  // characters, as in a display name
 
     /** A valid link, and its secret. */
     public record Open(Share share, Share.Link link, String secret) {
-        /** Returns a caller that has only the rights of this link. */
-        public Caller caller(String client) {
-            return Caller.ofSubject("link " + share.id(), client, share.subject());
+        /** Returns a caller that has only the rights of this link, and has given this name. Throws MALFORMED. */
+        public Caller caller(String client, Optional<String> sender) {
+            return Caller.ofSubject("link " + share.id(), client, share.subject())
+                    .withSender(sender.map(Links::visibleName).filter(name -> !name.isEmpty()));
         }
 
         public boolean isLimited() {
@@ -58,10 +60,7 @@ public final class Links {
         this.throttle = new LoginThrottle(database, clock);
     }
 
-    /**
-     * Finds a link, without checking its password. Throws LINK_NOT_FOUND if it is unknown, has ended, is suspended or
-     * is used up, if its file is in the trash, or if its creator is disabled.
-     */
+    /** Finds a link, without checking its password. Throws LINK_NOT_FOUND unless it is {@link ShareState#ACTIVE}. */
     public Open open(String secret) {
         return database.inTransactionByIndex(connection ->
                 Sql.first(connection, FIND, Share::of, Subjects.link(secret)))
@@ -100,6 +99,15 @@ public final class Links {
         if (database.update(COUNT, open.share().id()) == 0) {
             throw ended();
         }
+    }
+
+    /** Removes line breaks and invisible characters, such as those that reverse the text around the name. */
+    private static String visibleName(String typed) {
+        String name = typed.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
+        if (name.length() > MAX_SENDER) {
+            throw MALFORMED.because("the name of the sender must have at most " + MAX_SENDER + " characters");
+        }
+        return name;
     }
 
     private static String part(long bytes, long size) {

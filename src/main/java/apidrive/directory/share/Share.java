@@ -27,10 +27,11 @@ import apidrive.directory.right.Rights;
  *                  {@code everybody}, {@code all accounts}, or names with commas; empty if no grant is in force
  * @param creator   empty if an administrator's token created the share
  * @param createdBy display name of the creator
+ * @param withDisplayName display name of the account or group; empty for other recipients
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
         Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
-        EntryId entry) {
+        EntryId entry, ShareState state, Optional<String> withDisplayName) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
@@ -39,7 +40,8 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                        AS receiver_name,
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
                    COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
-                   secret, password, max_downloads, downloads, share.space, share.entry
+                   secret, password, max_downloads, downloads, share.space, share.entry, state,
+                   receiver.display_name AS receiver_display_name, %s AS breaks_rules
               FROM directory.share JOIN directory.right USING (space, entry, subject)
               JOIN directory.space USING (space)
               LEFT JOIN directory.account AS author ON author.account = creator
@@ -54,14 +56,29 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                                             FROM directory.entry LEFT JOIN directory.trash USING (space, entry)
                                            WHERE space = share.space AND entry = up.parent LIMIT 1) AS above)
                   SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
-            """;
+             CROSS JOIN LATERAL (
+                  SELECT CASE WHEN NOT (may_see OR may_add) THEN 'suspended'
+                              WHEN ends_at <= now() THEN 'ended'
+                              WHEN %s THEN 'used-up'
+                              WHEN top <> '/' THEN 'in-trash'
+                              WHEN secret IS NOT NULL AND author.is_disabled OR receiver.is_disabled THEN 'disabled'
+                              ELSE 'active' END AS state) AS status
+            """.formatted(OldLinks.BREAKS_RULES, Links.IS_USED_UP);
 
     /** The bits of the id's first half that are not part of the {@link #number}. */
     static final int BITS_AFTER_NUMBER = 33;
 
-    /** The additional fields of a link. Its secret is encrypted with the master key. */
+    /**
+     * The additional fields of a link. Its secret is encrypted with the master key.
+     *
+     * @param breaksRules whether it is one of the {@link OldLinks}
+     */
     public record Link(String encryptedSecret, Optional<String> passwordHash, Optional<Integer> maxDownloads,
-            long downloads) {
+            long downloads, boolean breaksRules) {
+        /** A link that is about to be created. */
+        Link(String encryptedSecret, Optional<String> passwordHash, Optional<Integer> maxDownloads) {
+            this(encryptedSecret, passwordHash, maxDownloads, 0, false);
+        }
     }
 
     /** The first 31 bits of the id, for clients that cannot store more. Two shares can have the same number. */
@@ -79,7 +96,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
 
     /** Whether the share waits for a review, and has no rights until then. */
     public boolean isSuspended() {
-        return rights.granted().isEmpty();
+        return state == ShareState.SUSPENDED;
     }
 
     /** {@code link}, {@code account} (also for a group), {@code address}, {@code everybody} or {@code bucket}. */
@@ -103,11 +120,14 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     public static Share of(ResultSet row) throws SQLException {
         Optional<Link> link = row.getString("secret") == null ? Optional.empty()
                 : Optional.of(new Link(row.getString("secret"), Optional.ofNullable(row.getString("password")),
-                Optional.ofNullable(row.getObject("max_downloads", Integer.class)), row.getLong("downloads")));
+                Optional.ofNullable(row.getObject("max_downloads", Integer.class)), row.getLong("downloads"),
+                row.getBoolean("breaks_rules")));
         return new Share(row.getObject("id", UUID.class), FilePath.parse(row.getString("name"), row.getString("path")),
                 row.getBoolean("is_in_trash"), row.getString("subject"),
                 Optional.ofNullable(row.getString("receiver_name")), Rights.of(row), Instants.nullable(row, "ends_at"),
                 Optional.ofNullable(row.getObject("creator", UUID.class)), row.getString("created_by"),
-                Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")));
+                Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")),
+                ShareState.parse(row.getString("state")),
+                Optional.ofNullable(row.getString("receiver_display_name")));
     }
 }

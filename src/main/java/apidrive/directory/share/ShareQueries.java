@@ -26,7 +26,7 @@ public final class ShareQueries {
             WHERE share.space = ANY (ARRAY(
                       SELECT space FROM unnest(?::text[]) AS own (subject)
                         JOIN directory.space ON account = substring(own.subject FROM '^account (.*)')::uuid))
-              AND top = '/' AND (may_see OR may_add) AND (ends_at IS NULL OR ends_at > now())
+              AND state = 'active'
             """;
     private static final String OF_ENTRY = IN_FORCE + "AND share.space = ? AND share.entry = ? ORDER BY created_at";
     private static final String IN_FOLDER = IN_FORCE + """

@@ -30,6 +30,7 @@ import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.policy.LinkRules;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -121,16 +122,16 @@ public final class Shares {
         return create(grant, subject, Optional.empty(), caller);
     }
 
-    /** Creates a link with a new secret. Throws FILE_NOT_FOUND, FORBIDDEN and MALFORMED. */
+    /** Creates a link that meets the {@link LinkRules}. Throws FILE_NOT_FOUND, FORBIDDEN and MALFORMED. */
     public Share createLink(Grant grant, Optional<String> password, Optional<Integer> maxDownloads, Caller caller) {
         String secret = Secret.random();
-        Share.Link link = new Share.Link(key.encrypt(secret), password.map(Argon2Hash::of), maxDownloads, 0);
+        Share.Link link = new Share.Link(key.encrypt(secret), password.map(Argon2Hash::of), maxDownloads);
         return create(grant, Subjects.link(secret), Optional.of(link), caller);
     }
 
     /** Creates a link for a protocol that has its own form of secrets. For errors see {@link #createLink}. */
     public void createLinkWithSecret(Grant grant, String secret, Caller caller) {
-        Share.Link link = new Share.Link(key.encrypt(secret), Optional.empty(), Optional.empty(), 0);
+        Share.Link link = new Share.Link(key.encrypt(secret), Optional.empty(), Optional.empty());
         create(grant, Subjects.link(secret), Optional.of(link), caller);
     }
 
@@ -258,12 +259,14 @@ public final class Shares {
         if (subject.equals(owner)) {
             throw MALFORMED.because("the owner of the space has all rights already");
         }
+        Optional<Instant> end = link.isEmpty() ? grant.endsAt() : LinkRules.read(connection)
+                .admit(link.get().passwordHash().isPresent(), grant.endsAt(), change.now());
         UUID id = UUID.randomUUID();
         EntryRows.lockForAnnotation(connection, found);  // so that each share finds the one that it replaces
         Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
         Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
                 rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),
-                grant.endsAt().orElse(null), id, caller.account().orElse(null),
+                end.orElse(null), id, caller.account().orElse(null),
                 link.map(Share.Link::encryptedSecret).orElse(null),
                 link.flatMap(Share.Link::passwordHash).orElse(null),
                 link.flatMap(Share.Link::maxDownloads).orElse(null));

@@ -233,7 +233,7 @@ public final class Authenticator {
                 identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
                 secret.filter(text -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
                 identity.flatMap(Identity::token), identity.map(Identity::limit).orElse(CredentialLimit.NONE),
-                owner(request, identity), identity.flatMap(Identity::session));
+                owner(request, identity), identity.flatMap(Identity::session), Optional.empty());
     }
 
     /**

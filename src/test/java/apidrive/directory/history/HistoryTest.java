@@ -399,7 +399,7 @@ class HistoryTest {
                 Credential.Draft.nodeToken("app", false))).id();
         database.execute("UPDATE directory.credential SET account = '%s'".formatted(ada.account().orElseThrow()));
         return new Caller("ada", ada.client(), false, ada.account(), Optional.empty(), List.of(), Set.of(),
-                Optional.of(id), CredentialLimit.NONE, ada.owner(), Optional.empty());
+                Optional.of(id), CredentialLimit.NONE, ada.owner(), Optional.empty(), Optional.empty());
     }
 
     private static ObjectKey key(String file) {

@@ -78,7 +78,7 @@ final class LogFixture {
         long entry = runner.inSnapshot(connection -> PathLookup.require(connection, path(folder), owner)).last();
         return new Caller(owner.name(), owner.client(), false, owner.account(), Optional.empty(), List.of(), Set.of(),
                 Optional.empty(), new CredentialLimit(Optional.of(new CredentialLimit.Folder(path(folder), entry)),
-                        CredentialLimit.Access.ALL), owner.owner(), Optional.empty());
+                        CredentialLimit.Access.ALL), owner.owner(), Optional.empty(), Optional.empty());
     }
 
     void fold() {

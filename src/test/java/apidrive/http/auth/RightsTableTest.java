@@ -99,6 +99,7 @@ class RightsTableTest {
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
+            account | GET shares/rules, PATCH shares/{id}
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
             account | GET recent, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key

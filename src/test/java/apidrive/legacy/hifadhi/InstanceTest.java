@@ -119,6 +119,21 @@ class InstanceTest {
     }
 
     @Test
+    void a_signature_must_meet_the_rules_for_links() {
+        instance.store("secret", "filename=ruled", "mode=private");
+        try {
+            instance.node().directory().execute("UPDATE directory.policy SET max_link_days = 1");
+            assertThat(instance.call("GET", "presign/Kalahari@ruled?duration=60")).startsWith("200 ");
+            assertThat(instance.call("GET", "presign/Kalahari@ruled?duration=600000")).contains("within 1 day");
+            instance.node().directory().execute("UPDATE directory.policy SET links_need_password = true");
+            assertThat(instance.call("GET", "presign/Kalahari@ruled?duration=60")).contains("demands a password");
+        } finally {
+            instance.node().directory()
+                    .execute("UPDATE directory.policy SET links_need_password = false, max_link_days = NULL");
+        }
+    }
+
+    @Test
     void presigns_a_private_file_and_revokes_the_signature() {
         instance.store("secret", "filename=p", "mode=private");
         instance.store("other", "filename=q", "mode=private");

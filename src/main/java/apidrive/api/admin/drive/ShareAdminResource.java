@@ -5,22 +5,41 @@ import java.util.Optional;
 import apidrive.api.accounts.ShareDocuments;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.share.OldLinks;
 import apidrive.directory.share.Shares;
 import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 
-/** Lists the shares of all people, without the secrets of their links. */
+/** Lists the shares of all people, without the secrets of their links, and ends links that break the rules. */
 @Path("/api/admin/shares")
 @Produces(Format.JSON_TYPE)
 public final class ShareAdminResource {
     private final Shares shares;
+    private final OldLinks oldLinks;
 
-    public ShareAdminResource(Shares shares) {
+    public ShareAdminResource(Shares shares, OldLinks oldLinks) {
         this.shares = shares;
+        this.oldLinks = oldLinks;
+    }
+
+    @GET
+    @Path("old-links")
+    public Document countOldLinks() {
+        return new Document().with("Count", oldLinks.count());
+    }
+
+    @POST
+    @Path("old-links/end")
+    public Document endOldLinks(@Context HttpServletRequest request) {
+        return new Document().with("Count", oldLinks.end(AccessFilter.actor(request)));
     }
 
     @GET

@@ -2,6 +2,7 @@ package apidrive.client.files.share;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -22,6 +23,9 @@ import picocli.CommandLine.Option;
     "Lists what you share, or what is shared with you.",
     "Each line has the id of a share, its path, its link or recipient, its rights and its limits."})
 public final class SharesCommand extends Subcommand {
+    private static final Map<String, String> PROBLEMS = Map.of("suspended", "suspended", "ended", "ended",
+            "used-up", "used up", "in-trash", "in the trash", "disabled", "the account is disabled");
+
     @Option(names = "--with-me", description = "List what others share with you and your groups.")
     private boolean isWithMe;
 
@@ -65,12 +69,10 @@ public final class SharesCommand extends Subcommand {
         if (share.get("HasPassword", Boolean.class).orElse(false)) {
             parts.add("password");
         }
-        if (share.get("IsSuspended", Boolean.class).orElse(false)) {
-            parts.add("suspended");
+        if (share.get("BreaksRules", Boolean.class).orElse(false)) {
+            parts.add("older than the rules for links");
         }
-        if (share.get("IsInTrash", Boolean.class).orElse(false)) {
-            parts.add("in the trash");
-        }
+        share.text("State").map(PROBLEMS::get).ifPresent(problem -> parts.add("does not work: " + problem));
         return Table.printable(String.join("  ", parts));
     }
 }

@@ -201,7 +201,7 @@ class ShareRoutesTest {
 
         assertThat(person.one(DATA + "exact/users/element/value/shareWith")).isEqualTo(ada.name());
         assertThat(group.one(DATA + "groups/element/value/shareType")).isEqualTo("1");
-        assertThat(get(ada, API + "sharees?search=" + ada.name()).all("//element")).isEmpty();
+        assertThat(get(ada, API + "sharees?search=" + ada.name()).all("//users/element")).isEmpty();
         write(eve.name(), "for the team");
         send(eve, "POST", "", "path=/for the team", "shareType=0", "shareWith=" + team).is(404);
         send(eve, "POST", "", "path=/for the team", "shareType=1", "shareWith=" + team).is(200);

@@ -1,0 +1,27 @@
+package apidrive.directory.share;
+
+import java.util.Locale;
+
+/** Whether a share works, or else why not. If several reasons hold, the first of them counts. */
+public enum ShareState {
+    /** It has no rights until a review. */
+    SUSPENDED,
+    /** Its end has passed. */
+    ENDED,
+    /** The link has reached its download limit. */
+    USED_UP,
+    /** Its file or folder is in the trash. */
+    IN_TRASH,
+    /** The account behind the link, or the recipient's account, is disabled. */
+    DISABLED,
+    ACTIVE;
+
+    /** The name in the API and in {@link Share#SELECT}, such as {@code used-up}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static ShareState parse(String text) {
+        return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}
