@@ -1,11 +1,13 @@
 package apidrive.client;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.DurationConverter;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
@@ -82,6 +84,7 @@ public final class ApiDriveCommand {
         commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parseArgument));
         commands.registerConverter(OutputPath.class, text -> convert(text, OutputPath::parse));
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
+        commands.registerConverter(Duration.class, new DurationConverter());
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         GroupedHelp.groupCommands(commands.getCommandSpec(), COMMANDS);
         groupOptions(commands);

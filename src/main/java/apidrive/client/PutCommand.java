@@ -90,7 +90,7 @@ final class PutCommand extends Subcommand {
     private boolean asObject;
 
     @Option(names = "--lifetime", paramLabel = "TIME", description = "With --object: how long the object is kept: "
-            + "seconds, or a duration such as P30D or PT12H. Default: until it is deleted.")
+            + "seconds, or a duration such as 30d or 12h. Default: until it is deleted.")
     private String lifetime;
 
     @Option(names = "--out", paramLabel = "PATH", description = "The file for the manifest, or a folder such as "

@@ -3,10 +3,10 @@ package apidrive.client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.client.chunks.ExtraServerOptions;
@@ -27,6 +27,7 @@ import apidrive.client.login.Login;
 import apidrive.client.login.TokenFile;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
+import apidrive.common.wire.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class ReplicateCommand extends Subcommand {
     private static final int MAX_COPIES = 8;
-    private static final int MAX_SECONDS = 31_536_000;  // a year
+    private static final Duration MAX_PAUSE = Duration.ofDays(365);
 
     /** A manifest can list any server, so reads carry the token only to {@code --server}. All writes carry it. */
     private record HttpClients(Http reading, Http writing) {
@@ -68,9 +69,9 @@ final class ReplicateCommand extends Subcommand {
             + "if servers require one. The token is sent to every server that gets copies.")
     private String writerTokenFile;
 
-    @Option(names = "--daemon", paramLabel = "SECONDS", description = "Repeat forever, with this pause between "
-            + "rounds, 1 to 31536000. Each round retries earlier failures.")
-    private Integer pauseSeconds;
+    @Option(names = "--daemon", paramLabel = "DURATION", description = "Repeat forever, with this pause between "
+            + "rounds, 1s to 365d. Each round retries earlier failures.")
+    private Duration pause;
 
     @Option(names = {"-v", "--verbose", "-verbose"}, description = "Print on stderr the old and new servers of each "
             + "chunk that had too few copies.")
@@ -91,8 +92,8 @@ final class ReplicateCommand extends Subcommand {
         try (Http reading = transfer.http(readTokens); Http writing = transfer.http(Tokens.forAll(writer))) {
             HttpClients clients = new HttpClients(reading, writing);
             int code = runRound(readTokens, clients);
-            while (pauseSeconds != null) {
-                TimeUnit.SECONDS.sleep(pauseSeconds);
+            while (pause != null) {
+                Thread.sleep(pause.toMillis());
                 code = runRound(readTokens, clients);
             }
             return code;
@@ -127,8 +128,8 @@ final class ReplicateCommand extends Subcommand {
         if (writerTokenFile != null && !isAll) {
             throw new ParameterException(spec.commandLine(), "--writer-token-file requires --all");
         }
-        if (pauseSeconds != null && (pauseSeconds < 1 || pauseSeconds > MAX_SECONDS)) {
-            throw new ParameterException(spec.commandLine(), "--daemon must be 1 to " + MAX_SECONDS);
+        if (pause != null && (pause.toSeconds() < 1 || pause.compareTo(MAX_PAUSE) > 0)) {
+            throw new ParameterException(spec.commandLine(), "--daemon must be 1s to " + Durations.text(MAX_PAUSE));
         }
     }
 

@@ -6,6 +6,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
+import apidrive.common.wire.Durations;
 import apidrive.common.wire.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +27,8 @@ final class SlotsCommand extends Subcommand {
         out().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
                 : "total " + value(slots, "Total") + "\nused " + value(slots, "Used")
                         + "\nfree " + value(slots, "Free") + "\nchunk size " + value(slots, "ChunkSize")
-                        + "\nlifetime " + value(slots, "Lifetime"));
+                        + "\nlifetime " + slots.text("Lifetime").flatMap(Durations::parse).map(Durations::text)
+                                .orElse("unknown"));
         out().flush();
         return ExitCode.DONE;
     }

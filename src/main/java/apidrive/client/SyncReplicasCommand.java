@@ -24,18 +24,18 @@ final class SyncReplicasCommand extends Subcommand {
     @Mixin
     private AdminOptions admin;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait this long for the server to sync with all "
+    @Option(names = "--wait", paramLabel = "DURATION", description = "Wait this long for the server to sync with all "
             + "reachable peers and make all copies. Exit code 3 if it takes longer.")
-    private Integer waitSeconds;
+    private Duration maxWait;
 
     @Override
     public Integer call() throws InterruptedException {
         List<String> before = lastSyncs(fetchStatus());
         admin.send("POST", "sync", NOTHING, TIMEOUT);
         Document status = fetchStatus();
-        if (waitSeconds != null) {
-            long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
-            while (!isDone(status, before) && System.nanoTime() < until) {
+        if (maxWait != null) {
+            long start = System.nanoTime();
+            while (!isDone(status, before) && Duration.ofNanos(System.nanoTime() - start).compareTo(maxWait) < 0) {
                 Thread.sleep(POLL_INTERVAL.toMillis());
                 status = fetchStatus();
             }
@@ -44,7 +44,7 @@ final class SyncReplicasCommand extends Subcommand {
                 .println(pendingCopies(status) + " copies are pending, " + Table.value(heal(status), "Failing")
                 + " of them failed on the last attempt");
         out().flush();
-        return waitSeconds == null || isDone(status, before) ? ExitCode.DONE : ExitCode.INCOMPLETE;
+        return maxWait == null || isDone(status, before) ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
     private Document fetchStatus() throws InterruptedException {

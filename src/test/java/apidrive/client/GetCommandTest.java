@@ -463,7 +463,7 @@ class GetCommandTest {
         servers.forEach(server -> server.away.put(id, 1));
         long startNanos = System.nanoTime();
 
-        Cli.Run run = get("--retry-timeout", 3);
+        Cli.Run run = get("--retry-timeout", "3s");
 
         assertThat(run.code()).isEqualTo(3);
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));

@@ -35,7 +35,7 @@ class RealNodeIT {
                 assertThat(Cli.run("verify", manifest, "--copies", 2, "--deep").code()).isZero();
                 assertThat(Cli.run("renew", manifest).out()).contains(2 * CHUNKS + " copies of " + CHUNKS);
                 assertThat(Cli.run("slots", "--server", one.uri("")).out())
-                        .contains("used " + CHUNKS, "lifetime P30D");
+                        .contains("used " + CHUNKS, "lifetime 30d");
                 assertThat(Cli.run("servers", "--server", one.uri("")).out()).contains("active");
             }
             assertThat(Cli.run("get", manifest, "--out", folder.resolve("b")).code()).isZero();

@@ -56,7 +56,7 @@ class SosCommandLineIT {
         }
         assertThat(Cli.run("replicate", "--help")).satisfies(help -> {
             assertThat(help.code()).isZero();
-            assertThat(help.out()).contains("--min-copies=N", "-v, -verbose, --verbose", "--daemon=SECONDS");
+            assertThat(help.out()).contains("--min-copies=N", "-v, -verbose, --verbose", "--daemon=DURATION");
             assertThat(Cli.run("help", "replicate").out()).as("same as --help").isEqualTo(help.out());
         });
     }

@@ -5,8 +5,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.time.Duration;
 import java.util.Optional;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
+import apidrive.common.wire.Durations;
 import apidrive.common.wire.Lifetime;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.Location;
@@ -50,11 +50,8 @@ final class PolicyDocuments {
     }
 
     private static Duration age(String text) {
-        try {
-            return text.matches("0|PT0S|P0D") ? Duration.ZERO : Lifetime.parse(text);
-        } catch (ProblemException e) {
-            throw MALFORMED.because("MinAge must be a duration such as P0D, PT12H or P30D, up to "
-                    + Lifetime.MAX.toDays() + " days", e);
-        }
+        return Durations.parseOrSeconds(text).filter(age -> age.isZero() || Lifetime.isInRange(age))
+                .orElseThrow(() -> MALFORMED.because("MinAge must be 0, or a duration such as " + Durations.EXAMPLES
+                        + ", up to " + Lifetime.MAX.toDays() + " days"));
     }
 }

@@ -32,13 +32,13 @@ public final class TransferOptions {
             + "Default: 8 for each server, at least 16.")
     private Integer connections;
 
-    @Option(names = "--retry-timeout", paramLabel = "SECONDS", defaultValue = "600", description = "How long to try "
+    @Option(names = "--retry-timeout", paramLabel = "DURATION", defaultValue = "10m", description = "How long to try "
             + "again while a server is busy or cannot be reached. Default: ${DEFAULT-VALUE}.")
-    private long retryTimeoutSeconds;
+    private Duration retryTimeout;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60", description = "How long one request may "
-            + "take. Default: ${DEFAULT-VALUE}.")
-    private long timeoutSeconds;
+    @Option(names = "--timeout", paramLabel = "DURATION", defaultValue = "1m", description = "How long one request "
+            + "may take. Default: ${DEFAULT-VALUE}.")
+    private Duration timeout;
 
     @Option(names = "--json", description = "Print the result as one JSON object.")
     private boolean isJson;
@@ -63,7 +63,7 @@ public final class TransferOptions {
     }
 
     public Duration retryTimeout() {
-        return Duration.ofSeconds(Math.max(0, Math.min(retryTimeoutSeconds, Duration.ofDays(30).toSeconds())));
+        return Collections.min(List.of(retryTimeout, Duration.ofDays(30)));
     }
 
     /** Returns a client like {@link ServerOptions#http(Duration)}, with the timeouts of the transfer. */
@@ -87,10 +87,10 @@ public final class TransferOptions {
     }
 
     private Duration timeout() {
-        if (timeoutSeconds < 1) {
-            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1");
+        if (timeout.toSeconds() < 1) {
+            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1s");
         }
-        return Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds()));
+        return Collections.min(List.of(timeout, Duration.ofDays(1)));
     }
 
     public boolean isJson() {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     "Chooses where your files are stored, and how many losses they survive.",
     "The server then moves them in the background. They stay readable meanwhile."}, footer = {
     "  apidrive storage policy members --copies 2",
-    "  apidrive storage policy servers --pieces 4+2 --min-age P7D",
+    "  apidrive storage policy servers --pieces 4+2 --min-age 7d",
     "  apidrive storage policy servers --copies 3"})
 final class PolicyCommand extends Subcommand {
     private static final Pattern PIECES = Pattern.compile("(\\d{1,3})\\+(\\d{1,3})");
@@ -39,7 +39,7 @@ final class PolicyCommand extends Subcommand {
     private Long minBytes;
 
     @Option(names = "--min-age", paramLabel = "TIME", description = "Move only files that are older than this, such "
-            + "as PT1H or P7D. Default: P1D for pieces on servers, otherwise P0D.")
+            + "as 1h or 7d. Default: 1d for pieces on servers, otherwise 0.")
     private String minAge;
 
     @Mixin

@@ -7,6 +7,7 @@ import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Document;
+import apidrive.common.wire.Durations;
 
 /** Prints the status of a space and its stores for a person. */
 final class StatusText {
@@ -19,8 +20,9 @@ final class StatusText {
         out.println(Table.value(status, "Summary"));
         long waiting = status.number("WaitingBytes").orElse(0);
         if (waiting > 0) {
-            String age = status.get("Policy", Document.class).map(policy -> Table.value(policy, "MinAge"))
-                    .filter(text -> !text.equals("P0D")).map(text -> ", once they are older than " + text).orElse("");
+            String age = status.get("Policy", Document.class).flatMap(policy -> policy.text("MinAge"))
+                    .flatMap(Durations::parse).filter(minAge -> !minAge.isZero())
+                    .map(minAge -> ", once they are older than " + Durations.text(minAge)).orElse("");
             out.println("Files to move: " + Progress.bytes(waiting) + age);
         }
         status.text("Error").ifPresent(error -> out.println("Moving is stuck: " + Table.printable(error)));

@@ -38,20 +38,20 @@ public enum Setting {
             + "empty: PORT + 10000, or any free port if that is taken"),
     DIRECTORY_POOL("8", "Connections to the directory, 2 to 200, plus one for heartbeats; a directory in the node's "
             + "own database uses POOL"),
-    RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
-            + "restored, PT0S to P366D; shorter when less than 5 % of the slots are free"),
-    STORE_REPAIR_DELAY("PT12H", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
-            + "in other stores, PT1S to P30D"),
-    DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
+    RESTORE_WINDOW("2d", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
+            + "restored, 0s to 366d; shorter when less than 5 % of the slots are free"),
+    STORE_REPAIR_DELAY("12h", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
+            + "in other stores, 1s to 30d"),
+    DATABASE_WAIT("30s", "How long `serve` waits for the database when it starts, 0s to 1h; in Tomcat "
             + "and Jetty the node waits without limit"),
     POOL("12", "Database connections, 4 to 200"),
     SLOTS("327680", "Capacity in slots of 64 KiB, 0 to 10^12; the default is 20 GiB"),
-    LIFETIME("P30D", "How long an individually stored chunk is kept after it was stored or last "
-            + "retrieved, PT1M to P3650D"),
+    LIFETIME("30d", "How long an individually stored chunk is kept after it was stored or last "
+            + "retrieved, 1m to 3650d"),
     CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
     STORE_WRITERS("3", "Transactions that store chunks at the same time, 1 to 16, at most POOL − 2"),
     STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; further requests get 503"),
-    STORE_WAIT("PT10S", "How long a chunk may wait to be stored before the answer is 503, PT0.1S to PT5M"),
+    STORE_WAIT("10s", "How long a chunk may wait to be stored before the answer is 503, 100ms to 5m"),
     READERS("", "Concurrent statements that read chunks, 1 to 64; each serves up to 16 retrievals; empty: one per "
             + "processor, at least 2"),
     READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; further requests get 503"),
@@ -61,7 +61,7 @@ public enum Setting {
             + "heap; further requests wait"),
     DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
             + "requests wait"),
-    UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
+    UPLOAD_LIFETIME("1d", "How long a resumable upload is kept after its last request, 1s to 366d"),
     PROTOCOLS("", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: dav, sync, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, "
             + "cloudstrype (or cloudstrype-auth, cloudstrype-files); or none; empty: dav, sync, s3 and those chosen "
@@ -138,13 +138,13 @@ public enum Setting {
             + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "
             + "limits"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
-    RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
+    RATE_PERIOD("1d", "Period of RATE_CHUNKS, 1s to 366d"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
-    TRANSFER_PAUSE("PT10M", "How long a client may pause in an upload or download, PT1S to P1D; "
+    TRANSFER_PAUSE("10m", "How long a client may pause in an upload or download, 1s to 1d; "
             + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
     TRANSFER_RATE("8192", "Bytes per second below which a transfer is ended "
             + "if other transfers are waiting"),
-    TRANSFER_WAIT("PT1M", "How long a request waits in a queue before it gets 503, PT0S to PT1H; "
+    TRANSFER_WAIT("1m", "How long a request waits in a queue before it gets 503, 0s to 1h; "
             + "requests other than transfers wait for at least 5 seconds"),
     NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),
@@ -162,8 +162,8 @@ public enum Setting {
     WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
             + "none, up to 10^12; empty: SLOTS"),
     PREFERRED("false", "Whether clients should ask this node before others"),
-    GOSSIP_PERIOD("PT2S", "How often this node probes a peer, PT0.05S to PT1M; the same on all nodes"),
-    HEAL_DELAY("PT10M", "How long a node may be unreachable before others replace its copies, PT1S to P7D"),
+    GOSSIP_PERIOD("2s", "How often this node probes a peer, 50ms to 1m; the same on all nodes"),
+    HEAL_DELAY("10m", "How long a node may be unreachable before others replace its copies, 1s to 7d"),
     COPIES("3", "Copies of a chunk in the network, if the client does not ask for another number, 1 to 8"),
     ACK("2", "Copies that must be on disk before a write is answered, 1 to 8 or all; fewer if the network has "
             + "fewer nodes"),

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.common.net.Hosts;
+import apidrive.common.wire.Durations;
 
 /**
  * Parses single settings into numbers, durations, paths and the like. An invalid setting adds an error and gives a
@@ -95,16 +95,10 @@ final class SettingValues {
     }
 
     Duration duration(Setting setting, Duration min, Duration max) {
-        try {
-            Duration duration = Duration.parse(text(setting));
-            if (duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
-                return duration;
-            }
-        } catch (DateTimeParseException e) {
-            // reported below, with the range
-        }
-        return reject(setting, "must be an ISO-8601 duration such as P30D or PT10S, from " + min + " to " + max,
-                Duration.ZERO);
+        return Durations.parse(text(setting))
+                .filter(duration -> duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0)
+                .orElseGet(() -> reject(setting, "must be a duration from " + Durations.text(min) + " to "
+                        + Durations.text(max) + ", with one of the units ms, s, m, h, d and w", Duration.ZERO));
     }
 
     boolean flag(Setting setting) {

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 
 import apidrive.api.admin.AuditedActions;
 import apidrive.common.wire.Document;
+import apidrive.common.wire.Durations;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
 import apidrive.directory.account.Audit;
@@ -67,15 +67,9 @@ public final class DtfcPurgeResource {
     }
 
     private static Duration age(String text) {
-        try {
-            Duration age = Duration.parse(text);
-            if (!age.isNegative() && age.compareTo(Lifetime.MAX) <= 0) {
-                return age;
-            }
-        } catch (DateTimeParseException e) {
-            throw MALFORMED.because("age must be an ISO-8601 duration such as P7D", e);
-        }
-        throw MALFORMED.because("age must be from 0 to " + Lifetime.MAX.toDays() + " days");
+        return Durations.parse(text).filter(age -> age.compareTo(Lifetime.MAX) <= 0)
+                .orElseThrow(() -> MALFORMED.because("age must be a duration such as " + Durations.EXAMPLES
+                        + ", up to " + Lifetime.MAX.toDays() + " days"));
     }
 
     private static int parseLimit(String text) {

@@ -139,7 +139,7 @@ class DemoIT {
     @Test
     void reports_invalid_settings_and_leaves_nothing_running() throws Exception {
         UnpackedPrograms.copyInto(folder.resolve("data"));
-        try (WarProcess demo = startDemo("fault", 1, freePorts(1), "--heal-delay", "P30D")) {
+        try (WarProcess demo = startDemo("fault", 1, freePorts(1), "--heal-delay", "30d")) {
             assertThat(demo.awaitExit()).isEqualTo(2);
             assertThat(demo.output()).contains("APIDRIVE_HEAL_DELAY").doesNotContain("\tat ");
         }

@@ -326,7 +326,7 @@ class LoginIT {
     @Test
     void a_recipient_uses_a_shared_folder_within_its_rights() throws IOException {
         ok("ada", "cp", file("plan"), "drive:/work/plans/");
-        ok("ada", "share", "drive:/work/plans", "--with", "bob", "--rights", "read,add", "--ends", "P7D");
+        ok("ada", "share", "drive:/work/plans", "--with", "bob", "--rights", "read,add", "--ends", "7d");
 
         assertThat(ok("bob", "shares", "--with-me")).contains("drive:@ada/work/plans/  with bob  see,read,add");
         ok("bob", "cp", file("idea"), "drive:@ada/work/plans");

@@ -154,7 +154,7 @@ class NodeConfigTest {
     void validates_the_ranges_of_object_limits() {
         NodeConfig config =
                 ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD",
-                "2", "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "PT1S")));
+                "2", "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "1s")));
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 2, 1, 2, Duration.ofSeconds(1)));
 
         assertThatThrownBy(() ->

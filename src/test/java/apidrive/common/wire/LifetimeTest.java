@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LifetimeTest {
     @ParameterizedTest
-    @CsvSource({"1,PT1S", "86400,PT24H", "P30D,PT720H", "pt12h,PT12H", "PT0.5S,", "P36500D,PT876000H", " 60 ,PT1M"})
+    @CsvSource({"1,PT1S", "86400,PT24H", "P30D,PT720H", "pt12h,PT12H", "PT0.5S,", "P36500D,PT876000H", " 60 ,PT1M",
+        "2w,P14D"})
     void parses_seconds_or_a_duration(String text, String duration) {
         if (duration == null) {
             assertThatThrownBy(() -> Lifetime.parse(text)).isInstanceOf(ProblemException.class);

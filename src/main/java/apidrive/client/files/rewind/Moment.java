@@ -7,19 +7,15 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import apidrive.common.wire.Durations;
 
 /** Reads a moment in the past as people type it. */
 final class Moment {
-    private static final Pattern AGO = Pattern.compile("(\\d{1,6}) ?([smhd])");  // 1M might mean a month
     private static final Pattern WITH_OFFSET = Pattern.compile(".*T.*[Z+-].*");
-    private static final Map<String, ChronoUnit> UNITS =
-            Map.of("s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES, "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
 
     private Moment() {
     }
@@ -37,12 +33,9 @@ final class Moment {
     }
 
     private static Instant instant(String text, ZonedDateTime now) {
-        Matcher ago = AGO.matcher(text);
-        if (ago.matches()) {
-            return now.toInstant().minus(Long.parseLong(ago.group(1)), UNITS.get(ago.group(2)));
-        }
-        if (text.startsWith("P")) {
-            return now.toInstant().minus(Duration.parse(text));
+        Optional<Duration> ago = Durations.parse(text);
+        if (ago.isPresent()) {
+            return now.toInstant().minus(ago.get());
         }
         String time = text.toUpperCase(Locale.ROOT).replace(' ', 'T');
         if (WITH_OFFSET.matcher(time).matches()) {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "share", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Prints a new link to a file or folder, or shares it with an account or group.",
     "apidrive shares lists your shares, and apidrive unshare removes them."}, footer = {
-    "  apidrive share drive:/cat.jpg --password --ends P7D --max-downloads 3",
+    "  apidrive share drive:/cat.jpg --password --ends 7d --max-downloads 3",
     "  apidrive share drive:/inbox --only-add",
     "  apidrive share drive:/plans --with team --rights read,add,change"})
 public final class ShareCommand extends Subcommand {
@@ -48,8 +48,8 @@ public final class ShareCommand extends Subcommand {
     @Option(names = "--only-add", description = "Let others add files to the folder, but not see what is in it.")
     private boolean isOnlyAdd;
 
-    @Option(names = "--ends", paramLabel = "TIME", description = "When the share ends: after a duration such as P7D "
-            + "or PT12H, or at a time such as 2030-01-31T18:00Z. Default: never.")
+    @Option(names = "--ends", paramLabel = "TIME", description = "When the share ends: after a duration such as 7d "
+            + "or 12h, or at a time such as 2030-01-31T18:00Z. Default: never.")
     private String ends;
 
     @Option(names = "--password", description = "Ask for a password that protects the link.")
@@ -118,7 +118,7 @@ public final class ShareCommand extends Subcommand {
             return ends.contains(":") ? OffsetDateTime.parse(ends).toInstant()
                     : Instant.now().plus(Lifetime.parse(ends)).truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeParseException | ProblemException e) {
-            throw new ParameterException(spec.commandLine(), "--ends needs a duration such as P7D or PT12H, or a time "
+            throw new ParameterException(spec.commandLine(), "--ends needs a duration such as 7d or 12h, or a time "
                     + "such as 2030-01-31T18:00Z");
         }
     }
