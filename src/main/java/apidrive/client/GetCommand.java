@@ -14,17 +14,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
 import apidrive.client.chunks.ManifestDownload;
 import apidrive.client.chunks.ObjectTree;
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Prompt;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
+import apidrive.client.files.DrivePath;
 import apidrive.client.files.Link;
 import apidrive.client.files.LinkDownload;
 import apidrive.client.http.Http;
@@ -36,6 +38,7 @@ import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
 import apidrive.common.manifest.PartialFile;
 import apidrive.common.name.FileName;
+import apidrive.common.name.ShellWord;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -47,8 +50,9 @@ import picocli.CommandLine.Parameters;
 
 /** {@code get}: downloads a link, an object, or the files of a manifest. */
 @Command(name = "get", description = {"Downloads a link, an object, or the files of a manifest.",
-        "The link of a folder gives a zip file."}, mixinStandardHelpOptions = true)
-final class GetCommand implements Callable<Integer> {
+        "The link of a folder gives a zip file. To download a path such as drive:/a.pdf, use cp."},
+        mixinStandardHelpOptions = true)
+final class GetCommand extends Subcommand {
     @Parameters(paramLabel = "LINK|ROOT|FILE.apidrive", description = "A link from the web page or from share; the "
             + "root of an object on --server or the server of your login; or a manifest.")
     private String source;
@@ -74,6 +78,9 @@ final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        LocalArguments.require(spec, DrivePath.isOnDrive(source)
+                ? "to download it, run: apidrive cp -r " + ShellWord.of(source) + " ."
+                : "download to this computer first, then run: apidrive cp FILE drive:/FOLDER/");
         Report report = new Report(transfer);
         if (Link.isLink(source)) {
             report.attempt("link", () -> get(Link.parse(source), report));  // errors must not show its secret

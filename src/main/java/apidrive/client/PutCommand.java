@@ -23,9 +23,11 @@ import apidrive.client.chunks.TransferOptions;
 import apidrive.client.chunks.UploadSource;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
+import apidrive.client.files.DrivePath;
 import apidrive.client.http.Discovery;
 import apidrive.client.http.Http;
 import apidrive.client.http.NetworkView;
@@ -37,6 +39,7 @@ import apidrive.client.login.TokenFile;
 import apidrive.common.manifest.ChunkedFile;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
+import apidrive.common.name.ShellWord;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
@@ -49,8 +52,9 @@ import picocli.CommandLine.Parameters;
 
 /** {@code put}: stores files and writes their manifests. */
 @Command(name = "put", description = {
-        "Stores files temporarily and writes FILE.apidrive, which get needs to download them.",
-        "Servers delete these files after 30 days without use, by default. To keep a file, use cp or --object."},
+        "Stores files as public chunks for a time, and writes the manifest FILE.apidrive, which get needs.",
+        "The chunks are not encrypted, even after a login. To copy a file to your folders, use cp.",
+        "Servers delete the chunks after 30 days without use, by default; --object keeps them."},
         mixinStandardHelpOptions = true)
 final class PutCommand extends Subcommand {
     private static final String MANIFEST = ".apidrive";
@@ -111,6 +115,7 @@ final class PutCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        refuseTarget();
         if (copies != null && copies < 1) {
             throw new ParameterException(spec.commandLine(), "--copies must be at least 1");
         }
@@ -143,6 +148,20 @@ final class PutCommand extends Subcommand {
             }
         }
         return report.finish();
+    }
+
+    /** A user who writes a target expects a private file at that path, and would get a public one without a name. */
+    private void refuseTarget() {
+        List<String> typed = spec.positionalParameters().get(0).originalStringValues();
+        String last = typed.get(typed.size() - 1);
+        String words = typed.size() > 1 && DrivePath.isOnDrive(last)
+                ? typed.stream().map(ShellWord::of).collect(Collectors.joining(" ")) : "FILE drive:/FOLDER/";
+        String advice = "nothing was stored. To copy files to the drive, run: apidrive cp " + words;
+        LocalArguments.require(spec, advice);
+        if (files.size() > 1 && Files.notExists(Path.of(last))) {
+            throw new ParameterException(spec.commandLine(),
+                    "there is no file " + last + ", and put takes no target; " + advice);
+        }
     }
 
     /** Another node may answer for a server that only passes the bytes on, but not for one that must keep them. */

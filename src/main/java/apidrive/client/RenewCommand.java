@@ -5,14 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 import apidrive.client.chunks.LeaseRenewer;
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.Manifest;
@@ -23,9 +24,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code renew}: extends the leases of all copies. */
-@Command(name = "renew", description = "Extends the leases of all chunks on all their servers.",
+@Command(name = "renew", description = "Extends the leases of the chunks of a manifest, on all their servers.",
         mixinStandardHelpOptions = true)
-final class RenewCommand implements Callable<Integer> {
+final class RenewCommand extends Subcommand {
     @Parameters(paramLabel = "FILE.apidrive", description = "The manifest.")
     private Path manifestPath;
 
@@ -37,6 +38,7 @@ final class RenewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        LocalArguments.require(spec, "files on the drive stay until you remove them with apidrive rm");
         Report report = new Report(transfer);
         report.attempt(manifestPath.toString(), () -> {
             List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));

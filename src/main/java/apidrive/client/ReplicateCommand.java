@@ -16,6 +16,7 @@ import apidrive.client.chunks.Replicator;
 import apidrive.client.chunks.ServerChunkList;
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
@@ -36,8 +37,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code replicate}: copies chunks that have too few copies. Runs from cron or as a daemon. */
 @Command(name = "replicate", description = {
-        "Copies chunks that have too few copies to more servers of their network. Without a network, uses the "
-                + "servers of the manifest and of --server, and adds new servers to the manifest.",
+        "Copies chunks that have too few copies to more servers of their network.",
+        "Without a network, uses the servers of the manifest and of --server, and adds new servers to the manifest.",
         "Exit code 0: every chunk has enough copies; 4: a chunk still has too few.",
         "With --daemon, repeats until the process is stopped.",
         "With --all, checks every chunk of each --server, a thousand at a time."},
@@ -85,6 +86,7 @@ final class ReplicateCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        LocalArguments.require(spec, "to choose the copies of your files, run: apidrive storage policy");
         validate();
         Optional<String> token = Optional.ofNullable(tokenFile).map(TokenFile::read);
         Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(TokenFile::read) : token;

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import apidrive.client.chunks.ReplicaCounter;
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
@@ -28,7 +29,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code verify}: counts the live copies of each chunk. */
-@Command(name = "verify", description = {"Counts the live copies of each chunk. Exit code 4 if one has too few.",
+@Command(name = "verify", description = {"Counts the live copies of the chunks of a manifest.",
+        "Exit code 4 if a chunk has too few.",
         "Downloads no chunks and renews no leases, unless a server supports no other check. Counts the copies on "
                 + "all servers of the network, not only on those in the manifest."},
         mixinStandardHelpOptions = true)
@@ -53,6 +55,7 @@ final class VerifyCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        LocalArguments.require(spec, "to see whether your files are safe, run: apidrive storage");
         if (copies < 1) {
             throw new ParameterException(spec.commandLine(), "--copies must be at least 1");
         }

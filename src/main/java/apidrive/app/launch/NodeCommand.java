@@ -5,6 +5,7 @@ import java.io.IOException;
 import apidrive.app.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
@@ -27,6 +28,7 @@ abstract class NodeCommand extends Subcommand {
 
     @Override
     public final Integer call() throws InterruptedException {
+        LocalArguments.require(spec, "its folders are on this computer, and a space is given by its name");
         SettingOptions.apply(spec.commandLine().getParseResult());
         CommandLogs.silence();
         try {

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
@@ -37,6 +38,7 @@ public final class DesktopCommand extends Subcommand {
 
     @Override
     public Integer call() throws ExecutionException {
+        LocalArguments.require(spec, "it lends a folder of this computer");
         try {
             lend(settings.path(), settings.size(), out());
         } catch (FileAlreadyExistsException e) {

@@ -2,16 +2,17 @@ package apidrive.client.files;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.common.wire.ChunkId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code rm}: removes files and folders of the drive, objects, or SOS blobs. */
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
     "In the public space you can remove what you uploaded; an administrator can remove everything."}, footer = {
     "  apidrive rm drive:/photos/cat.jpg",
     "  apidrive rm -r --forever drive:@public/photos"})
-public final class RmCommand implements Callable<Integer> {
+public final class RmCommand extends Subcommand {
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files and folders, such as drive:/photos/cat.jpg.")
     private List<String> paths;
 
@@ -44,6 +45,10 @@ public final class RmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if ((isSos || isObject) && paths.stream().anyMatch(DrivePath::isOnDrive)) {
+            throw new ParameterException(spec.commandLine(), "--object and --sos take no path on the drive; "
+                    + "to remove a file or folder, run: apidrive rm PATH");
+        }
         if (isSos) {
             return deleteBlobs();
         }
