@@ -11,6 +11,7 @@ import apidrive.client.cli.DurationConverter;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
+import apidrive.client.cli.Suggestions;
 import apidrive.client.cli.Table;
 import apidrive.client.cli.Version;
 import apidrive.client.crypto.EncryptionCommand;
@@ -39,11 +40,13 @@ import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line of API Drive. */
-@Command(name = "apidrive", description = "A distributed hard drive: stores files as chunks on several servers.",
+@Command(name = "apidrive", description = {"Copies, syncs and shares the files of your drive.",
+        "Paths on the drive look like drive:/photos, or drive:@team/plans for a group."},
         mixinStandardHelpOptions = true, versionProvider = Version.class, exitCodeListHeading = "%nExit codes:%n",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
@@ -58,16 +61,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
-            new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "rewind",
-                    "spaces", "access-key"),
-            new Group("Encryption", "encryption"),
-            new Group("Links and sharing", "share", "shares", "unshare", "get", "webhook"),
-            new Group("Storage", "storage", "member"),
-            new Group("Files without a path", "put", "renew"),
+            new Group("Everyday commands", "login", "ls", "cp", "sync", "mv", "rm", "restore", "share"),
+            new Group("More for files", "mkdir", "cat", "rewind", "shares", "unshare", "get", "spaces", "logout"),
+            new Group("Keys and storage", "encryption", "access-key", "webhook", "storage", "member"),
             new Group("Server", "serve", "demo", "admin-link", "status", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
-            new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
+            new Group("Repair", "fsck", "sync-replicas", "directory"),
             new Group("Backup", "backup", "restore-backup", "export"),
+            new Group("Chunks and manifests (not for drive: paths)", "put", "get", "renew", "verify", "replicate"),
             new Group("Other"));
     private static final List<Group> OPTIONS = List.of(
             new Group("Options"),
@@ -88,19 +89,35 @@ public final class ApiDriveCommand {
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         GroupedHelp.groupCommands(commands.getCommandSpec(), COMMANDS);
         groupOptions(commands);
-        commands.setParameterExceptionHandler((error, arguments) -> {
-            CommandLine command = error.getCommandLine();
-            UnmatchedArgumentException.printSuggestions(error, command.getErr());
-            command.getErr().println("apidrive: " + Table.printable(error.getMessage()) + " (see '"
-                    + command.getCommandSpec().qualifiedName() + " --help')");
-            return ExitCode.USAGE;
-        });
+        commands.setParameterExceptionHandler(ApiDriveCommand::usageError);
         commands.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println("apidrive: "
                     + Table.printable(failure.getMessage() == null ? failure.toString() : failure.getMessage()));
             return failure instanceof CommandFailure known ? known.exitCode() : ExitCode.FAILED;
         });
         return commands;
+    }
+
+    private static int usageError(ParameterException error, String[] arguments) {
+        CommandLine command = error.getCommandLine();
+        if (arguments.length == 0) {
+            command.usage(command.getErr());
+            return ExitCode.USAGE;
+        }
+        String message = error.getMessage();
+        if (error instanceof UnmatchedArgumentException unmatched) {
+            if (unmatched.isUnknownOption()) {
+                unmatched.printSuggestions(command.getErr());
+            } else if (!command.getSubcommands().isEmpty()) {
+                String word = unmatched.getUnmatched().get(0);
+                List<String> meant = Suggestions.of(word, command.getSubcommands().keySet());
+                message = "there is no command '" + word + "'"
+                        + (meant.isEmpty() ? "" : "; did you mean " + String.join(" or ", meant) + "?");
+            }
+        }
+        command.getErr().println("apidrive: " + Table.printable(message) + " (see '"
+                + command.getCommandSpec().qualifiedName() + " --help')");
+        return ExitCode.USAGE;
     }
 
     private static void groupOptions(CommandLine parent) {

@@ -172,8 +172,27 @@ class ClientBasicsTest {
 
     @Test
     void a_usage_error_is_the_last_line() {
-        assertThat(Cli.run("putt").err().lines()).hasSize(2).last().asString().contains("'putt'", "apidrive --help");
+        assertThat(Cli.run("putt").err()).hasLineCount(1).contains("'putt'", "apidrive --help");
+        assertThat(Cli.run("ls", "--recursiv").err().lines()).hasSize(2).last().asString().contains("ls --help");
         assertThat(Cli.run("put").err()).hasLineCount(1).contains("FILE", "apidrive put --help");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"upload, cp", "download, cp", "list, ls", "delete, rm", "LS, ls", "snyc, sync", "restor, restore",
+        "encrypt, encryption", "frobnicate,"})
+    void an_unknown_command_leads_to_the_one_that_was_meant(String typed, String meant) {
+        assertThat(Cli.run(typed, "a.pdf").err())
+                .contains(meant == null ? "'" + typed + "' (see" : "did you mean " + meant + "?");
+    }
+
+    @Test
+    void help_begins_with_the_eight_everyday_commands() {
+        String help = Cli.run("--help").out();
+
+        assertThat(help.split("\\R\\R")[1].lines().filter(line -> line.matches("  \\S.*"))
+                .map(line -> line.strip().split(" ")[0]))
+                .containsExactly("login", "ls", "cp", "sync", "mv", "rm", "restore", "share");
+        assertThat(Cli.run().err()).as("without arguments").isEqualTo(help);
     }
 
     @Test

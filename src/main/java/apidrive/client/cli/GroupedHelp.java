@@ -23,8 +23,13 @@ public final class GroupedHelp {
     private GroupedHelp() {
     }
 
-    /** Groups the subcommands. The group without names gets those that are in no other group. */
+    /** Groups the subcommands, above the options. The group without names gets those that are in no other group. */
     public static void groupCommands(CommandSpec spec, List<Group> groups) {
+        List<String> sections = new ArrayList<>(spec.usageMessage().sectionKeys());
+        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        sections.add(sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1,
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        spec.usageMessage().sectionKeys(sections).optionListHeading("%nOptions:%n");
         spec.usageMessage().commandListHeading("").sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
                 help -> render(groups, help.subcommands(), help::commandList));
     }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ProgramTest {
     @Test
     void help_groups_commands_and_options_by_purpose(@TempDir Path folder) {
-        assertThat(output(folder, "help")).containsSubsequence("Files:", "  cp ", "Server:", "  serve ", "Network:",
-                "  join ", "Repair:", "  fsck ", "Other:", "  version ");
+        assertThat(output(folder, "help")).containsSubsequence("  cp ", "Server:", "  serve ", "Network:", "  join ",
+                "Repair:", "  fsck ", "Chunks and manifests", "  put ", "  verify ", "Other:", "  version ");
         assertThat(output(folder, "help", "serve")).startsWith("Usage: apidrive serve [OPTIONS]")
                 .containsSubsequence("Basics:", "--port=", "--data=", "Database:", "--jdbc-url=", "Network:",
                         "--join=", "Protocols of other systems:", "--dtfc-couchdb=");
