@@ -80,6 +80,26 @@ class MistakesTest {
         assertThat(run.err()).contains("there is no file");
     }
 
+    @Test
+    void no_private_folder_gets_the_name_of_a_group_by_accident() {
+        ada.ok("cp", report, "drive:/plan.pdf");
+
+        assertThat(List.of(refused("cp", report, "drive:/marketing/"), refused("cp", report, "drive:/Marketing"),
+                refused("sync", folder, "drive:/marketing/2027"), refused("mkdir", "drive:/@marketing/a"),
+                refused("mv", "drive:/plan.pdf", "drive:/marketing/"), ada.fails("ls", "drive:/marketing")))
+                .allMatch(message -> message.contains("write drive:@marketing/"));
+        assertThat(ada.ok("ls")).doesNotContainIgnoringCase("marketing");
+    }
+
+    @Test
+    void a_private_folder_gets_the_name_of_a_group_on_purpose() {
+        ada.ok("mkdir", "drive:@ada/sales", "drive:/ada");
+        ada.ok("cp", report, "drive:/sales/");
+
+        assertThat(ada.ok("ls", "drive:/sales")).contains("report.pdf");
+        assertThat(ada.ok("ls", "drive:@sales/")).isEmpty();
+    }
+
     private static String refused(Object... arguments) {
         Cli.Run run = ada.run(arguments);
         assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.USAGE);

@@ -66,6 +66,7 @@ public final class CpCommand extends Subcommand {
             if (DrivePath.isOnDrive(target)) {
                 DriveFiles files = drive.writableFiles(http);
                 drive.noteIfPublic(drive.path(target), files);
+                files.refuseGroupName(drive.path(target));
                 addToDrive(drive.path(target), files, unfinished);
             } else {
                 addFromDrive(target, drive.files(http), unfinished);

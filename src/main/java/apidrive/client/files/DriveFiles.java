@@ -31,6 +31,7 @@ import apidrive.client.http.Http;
 import apidrive.client.http.RequestFailure;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
+import apidrive.client.login.GroupNames;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
@@ -113,9 +114,36 @@ public final class DriveFiles {
 
     /** Finds a file or folder like {@link #find}, and throws a {@link CommandFailure} if there is none. */
     public DriveFile require(DrivePath path) throws InterruptedException {
-        return find(path, Set.of(Problem.FILE_NOT_FOUND)).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
-                "there is no " + (path.isFolder() ? "folder " : "file or folder ") + path
-                + "; apidrive ls shows what is there"));
+        Optional<DriveFile> found = find(path, Set.of(Problem.FILE_NOT_FOUND));
+        if (found.isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, "there is no "
+                    + (path.isFolder() ? "folder " : "file or folder ") + path
+                    + inGroup(path).map(meant -> "; for the files of your group, write " + meant)
+                            .orElse("; apidrive ls shows what is there"));
+        }
+        return found.get();
+    }
+
+    /**
+     * Throws a {@link CommandFailure} if a write to this target would create a private top folder with the name of one
+     * of the user's groups. A target that names its space is always accepted.
+     */
+    public void refuseGroupName(DrivePath target) throws InterruptedException {
+        Optional<DrivePath> meant = inGroup(target);
+        if (meant.isPresent()) {
+            throw new CommandFailure(ExitCode.USAGE, target + " would be in your private space. For your group, write "
+                    + meant.get() + "; for a private folder of that name, write "
+                    + new DrivePath(Optional.of(space(target)), target.path()));
+        }
+    }
+
+    /** The path that the user probably means, if the first name is missing in the private space but is a group. */
+    private Optional<DrivePath> inGroup(DrivePath path) throws InterruptedException {
+        if (path.space().isPresent() || path.path().isEmpty() || !isPrivate(path)
+                || find(path.top().child(path.path().split("/")[0] + "/")).isPresent()) {
+            return Optional.empty();
+        }
+        return new GroupNames(http, server).inGroup(path, space(path));
     }
 
     /** Passes all files and folders in a folder to {@code entries}; {@code isRecursive} includes its subfolders. */

@@ -22,7 +22,11 @@ public final class MkdirCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (Http http = drive.http()) {
-            return drive.forEach(paths, drive.writableFiles(http)::createFolder);
+            DriveFiles files = drive.writableFiles(http);
+            for (DrivePath path : paths) {
+                files.refuseGroupName(path);
+            }
+            return drive.forEach(paths, files::createFolder);
         }
     }
 }

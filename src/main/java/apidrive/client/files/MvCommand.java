@@ -30,6 +30,7 @@ public final class MvCommand extends Subcommand {
         DrivePath target = paths.get(paths.size() - 1);
         try (Http http = drive.http()) {
             DriveFiles files = drive.writableFiles(http);
+            files.refuseGroupName(target);
             boolean isInto = target.isFolder() || files.find(target.asFolder()).isPresent();
             if (!isInto && sources.size() > 1) {
                 throw new ParameterException(spec.commandLine(), "several sources need a folder as target: end it "

@@ -91,6 +91,7 @@ public final class SyncCommand extends Subcommand {
     private SyncToDrive toDrive(Http http, Report report) throws InterruptedException {
         DriveFiles files = isDryRun ? drive.files(http) : drive.writableFiles(http);
         drive.noteIfPublic(drive.path(target), files);
+        files.refuseGroupName(drive.path(target));
         Upload upload = new Upload(files, transfer.retryTimeout());
         return new SyncToDrive(Path.of(source), drive.path(target), files, upload, report);
     }
