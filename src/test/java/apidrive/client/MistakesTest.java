@@ -100,6 +100,14 @@ class MistakesTest {
         assertThat(ada.ok("ls", "drive:@sales/")).isEmpty();
     }
 
+    @Test
+    void a_broken_link_is_called_what_it_is() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("broken"), Path.of("none"));
+
+        assertThat(List.of(ada.fails("cp", link, "drive:/links/"), ada.warnings("cp", "-r", folder, "drive:/links/")))
+                .allMatch(message -> message.contains("symbolic link whose target does not exist"));
+    }
+
     private static String refused(Object... arguments) {
         Cli.Run run = ada.run(arguments);
         assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.USAGE);

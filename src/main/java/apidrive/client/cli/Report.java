@@ -3,7 +3,9 @@ package apidrive.client.cli;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +19,8 @@ public final class Report {
     public interface Step {
         void run() throws IOException, InterruptedException;
     }
+
+    public static final String BROKEN_LINK = "a symbolic link whose target does not exist";
 
     private final TransferOptions transfer;
     private final List<Object> files = new ArrayList<>();
@@ -75,8 +79,9 @@ public final class Report {
     }
 
     public static String describe(IOException failure) {
-        if (failure instanceof NoSuchFileException) {
-            return "there is no file " + failure.getMessage();
+        if (failure instanceof NoSuchFileException missing) {
+            return missing.getFile() != null && isBrokenLink(Path.of(missing.getFile()))
+                    ? missing.getFile() + " is " + BROKEN_LINK : "there is no file " + failure.getMessage();
         }
         if (failure instanceof AccessDeniedException) {
             return "access to " + failure.getMessage() + " is denied";
@@ -85,6 +90,10 @@ public final class Report {
             return failure.getMessage() + " already exists with different content; --force replaces it";
         }
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    }
+
+    public static boolean isBrokenLink(Path path) {
+        return Files.isSymbolicLink(path) && Files.notExists(path);
     }
 
     /** Reports a failure on stderr and in the JSON object, and sets the exit code. */

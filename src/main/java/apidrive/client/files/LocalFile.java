@@ -11,6 +11,7 @@ import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Report;
 
 /** A file or folder on this computer, as it was when it was listed. */
 public record LocalFile(Path path, BasicFileAttributes attributes) {
@@ -23,7 +24,7 @@ public record LocalFile(Path path, BasicFileAttributes attributes) {
     /** Returns why an upload of its folder skips this entry; empty for ordinary files and folders. */
     public Optional<String> reasonToSkip() {
         if (attributes.isSymbolicLink()) {
-            return Optional.of("it is a symbolic link");
+            return Optional.of("it is " + (Report.isBrokenLink(path) ? Report.BROKEN_LINK : "a symbolic link"));
         }
         if (!attributes.isRegularFile() && !attributes.isDirectory()) {
             return Optional.of("it is a pipe, socket or device");
@@ -36,10 +37,10 @@ public record LocalFile(Path path, BasicFileAttributes attributes) {
         return attributes.isRegularFile() && Download.hasPartialName(path);
     }
 
-    /** Returns the path; throws a {@link CommandFailure} for a device, a pipe or a broken symbolic link. */
+    /** Returns the path; throws a {@link CommandFailure} for a pipe, socket or device. */
     Path regularFile() {
         if (!attributes.isRegularFile()) {
-            throw new CommandFailure(ExitCode.INCOMPLETE, "neither a file nor a folder, so it cannot be copied");
+            throw new CommandFailure(ExitCode.FAILED, reasonToSkip().orElseThrow() + ", so it cannot be copied");
         }
         return path;
     }
