@@ -63,10 +63,11 @@ class DocumentedCommandsIT {
             String lines = DocumentedCommands.blocks("command-line.md").get(0)
                     .replace("http://localhost:8080",
                             node.uri("") + " --user ada --password-file - <<<'correct horse'");
-            String out = DocumentedCommands.run(folder, "export XDG_CONFIG_HOME=$PWD",
+            String out = DocumentedCommands.run(folder, "export HOME=$PWD; unset XDG_CONFIG_HOME XDG_STATE_HOME",
                     "PATH='" + Path.of("ops").toAbsolutePath() + "':$PATH", lines);
 
             assertThat(out).endsWith("Z  cat.jpg\n");
+            assertThat(folder.resolve(".config/apidrive/login.json")).exists();
             assertThat(folder.resolve("restored/cat.jpg")).hasContent("a cat");
             assertThat(folder.resolve("cat.jpg")).hasContent("a cat");
             assertThat(node.database().texts("SELECT path FROM directory.trash")).containsExactly("backup/2026/");

@@ -12,6 +12,7 @@ import java.util.logging.Logger;
 import apidrive.client.cli.DurationConverter;
 import apidrive.client.cli.Subcommand;
 import apidrive.common.config.ConfigException;
+import apidrive.common.name.UserHome;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,7 +73,7 @@ final class DemoCommand extends Subcommand {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
         PrintWriter out = out();
         Path folder = data != null ? data.toAbsolutePath().normalize()
-                : Path.of(System.getProperty("user.home"), ".apidrive", "demo");
+                : UserHome.path().resolve(".apidrive/demo");
         DemoPlan plan = new DemoPlan(war, folder, nodes, port, zones, slots, healDelay);
         require(Files.notExists(plan.folder(nodes + 1)), "the demo in " + folder + " has more than " + nodes
                 + " nodes, and may need them: raise --nodes, or name another folder with --data");

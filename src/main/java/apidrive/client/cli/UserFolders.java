@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
+import apidrive.common.name.UserHome;
 import apidrive.common.wire.Digest;
 
 /** Where the client stores files of its own (XDG Base Directory Specification). */
@@ -71,7 +72,6 @@ public final class UserFolders {
     }
 
     private static Path folder(String variable, String belowHome) {
-        return variable(variable).map(Path::of).orElseGet(() -> Path.of(System.getProperty("user.home"), belowHome))
-                .resolve(NAME);
+        return variable(variable).map(Path::of).orElseGet(() -> UserHome.path().resolve(belowHome)).resolve(NAME);
     }
 }

@@ -22,6 +22,7 @@ import javax.xml.stream.XMLStreamReader;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.UserFolders;
+import apidrive.common.name.UserHome;
 import picocli.CommandLine.Option;
 
 /** The four settings of Cloudstrype's client. An option overrides a variable, which overrides the config file. */
@@ -71,8 +72,7 @@ final class DesktopSettings {
 
     Path path() throws IOException {
         String text = setting("path", path).orElseThrow(() -> usage("name a folder with --path DIR"));
-        return Path.of(text.replace("$HOME", UserFolders.variable("HOME").orElse(System.getProperty("user.home"))))
-                .toAbsolutePath().normalize();
+        return Path.of(text.replace("$HOME", UserHome.path().toString())).toAbsolutePath().normalize();
     }
 
     long size() throws IOException {

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import apidrive.common.name.UserHome;
+
 /**
  * The text of every setting and where it came from. Unknown keys and unreadable files are collected as errors. Other
  * programs write to the environment too, so an unknown variable is an error only if it resembles a setting.
@@ -215,7 +217,7 @@ public final class Settings {
     /** The path that {@code text} names; a leading {@code ~/} stands for the user's home. */
     static Path path(String text) {
         return text.equals("~") || text.startsWith("~/")
-                ? Path.of(System.getProperty("user.home") + text.substring(1))
+                ? Path.of(UserHome.path() + text.substring(1))
                 : Path.of(text);
     }
 }
