@@ -26,6 +26,7 @@ final class Documentation {
     private static final String PAGES = "src/site/markdown/";
     private static final String OPS = "ops/";
     private static final Pattern RELATIVE_LINK = Pattern.compile("\\[([^]\\[]+)]\\(([\\w./-]+)(#[\\w-]+)?\\)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
@@ -43,14 +44,33 @@ final class Documentation {
                 : Optional.empty();
     }
 
-    private static String page(String name, String markdown) {
-        String docs = "./" + "../".repeat(name.split("/").length - 1);
+    /** Parses an existing page such as {@code install}. Its links to other pages have the form {@code ./NAME.html}. */
+    static Node parse(String name) {
+        return parse(resource(name + ".md").orElseThrow(), source(name), "./");
+    }
+
+    /** Puts HTML into the frame of all pages, with {@code query} in the search field. Both must be escaped. */
+    static String frame(String name, String title, String query, String content) {
+        String docs = docs(name);
         String currentLink = "href=\"" + docs + name + ".html\"";
-        String source = name.startsWith(OPS) ? name : PAGES + name;
-        return resource("page.html").orElseThrow().replace("{docs}", docs)
-                .replace("{title}", markdown.lines().findFirst().orElseThrow().replace("# ", ""))
-                .replace("{menu}", menu(docs).replace(currentLink, currentLink + " aria-current=\"page\""))
-                .replace("{content}", PAGE.render(parse(markdown, source, docs)));
+        Map<String, String> values = Map.of("docs", docs, "title", title, "query", query, "content", content,
+                "menu", menu(docs).replace(currentLink, currentLink + " aria-current=\"page\""));
+        return PLACEHOLDER.matcher(resource("page.html").orElseThrow())
+                .replaceAll(placeholder -> Matcher.quoteReplacement(values.get(placeholder.group(1))));
+    }
+
+    private static String page(String name, String markdown) {
+        return frame(name, markdown.lines().findFirst().orElseThrow().replace("# ", ""), "",
+                PAGE.render(parse(markdown, source(name), docs(name))));
+    }
+
+    /** The URL of {@code /docs/}, relative to a page. */
+    private static String docs(String name) {
+        return "./" + "../".repeat(name.split("/").length - 1);
+    }
+
+    private static String source(String name) {
+        return name.startsWith(OPS) ? name : PAGES + name;
     }
 
     /** The menu has the headings and links of the index, without their descriptions. */

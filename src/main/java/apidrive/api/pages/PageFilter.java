@@ -10,9 +10,11 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.directory.policy.Policies;
 import apidrive.http.RequestPath;
+import apidrive.http.form.Form;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
 import jakarta.servlet.FilterChain;
@@ -88,6 +90,10 @@ public final class PageFilter extends HttpFilter {
             sendHome(path, request, response);
             return;
         }
+        if (isRead(request) && path.equals(SearchPage.PATH)) {
+            send(SearchPage.render(query(request)).getBytes(StandardCharsets.UTF_8), type("html"), request, response);
+            return;
+        }
         boolean isFile = isRead(request) && isPage;
         byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {
@@ -100,6 +106,15 @@ public final class PageFilter extends HttpFilter {
             chain.doFilter(request, response);
         } else {
             send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
+        }
+    }
+
+    /** Returns the words of a search; none if the URL is malformed. */
+    private static String query(HttpServletRequest request) {
+        try {
+            return Form.query(request).text("q").orElse("");
+        } catch (ProblemException e) {
+            return "";
         }
     }
 

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
 
 /** The layout and the response headers of the pages. Screenshots go to target/screenshots. */
 class PageLayoutIT extends PageFixture {
@@ -59,6 +61,24 @@ class PageLayoutIT extends PageFixture {
             browser.open(node.uri("/"));  // otherwise the page would keep calling the closed proxy
         }
         assertThat(browser.consoleWarnings()).allMatch(complaint -> complaint.contains("503 (Service Unavailable)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wide, light, 1280, 900", "small, dark, 320, 640"})
+    void the_documentation_is_searched_by_keyboard(String name, String scheme, int width, int height) {
+        browser.size(width, height);
+        browser.colours(scheme);
+        browser.driver.get(node.uri("/docs/ops/backup/README.html").toString());
+        new Actions(browser.driver).sendKeys("/", "exclude files", Keys.ENTER).perform();
+        browser.await("results", () -> browser.driver.getTitle().startsWith("exclude files"));
+        browser.screenshot("docs-search-" + name);
+        assertThat(browser.driver.executeScript("return innerWidth")).as("not zoomed out").isEqualTo((long) width);
+        assertFitsAndIsAccessible();
+
+        browser.find(".results a").sendKeys(Keys.ENTER);
+        String section = node.uri("/docs/command-line.html") + "#excluding-files";
+        browser.await("the section", () -> browser.driver.getCurrentUrl().equals(section));
+        assertThat(browser.consoleWarnings()).isEmpty();
     }
 
     @Test
