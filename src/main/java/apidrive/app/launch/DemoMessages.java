@@ -27,8 +27,9 @@ final class DemoMessages {
             DemoNode node = nodes.get(i);
             out.printf(ROW, node.number(), node.pid(), node.zone(), node.url() + "/", links.get(i));
         }
-        out.printf("%nThe drive has some public files. To add one, in another terminal:%n"
-                + "  java -jar %s put FILE --server %s%n", ShellWord.of(plan.war().toString()), nodes.get(0).url());
+        out.printf("%nThe drive has some public files. To add one, drop it on a page, or run in another terminal:%n"
+                + "  java -jar %s cp FILE drive:@public/ --server %s%n",
+                ShellWord.of(plan.war().toString()), nodes.get(0).url());
         victim.ifPresentOrElse(node -> out.printf("%nNow kill any one node, as if its machine were lost. "
                 + "Node %d has the primary of the directory:%n  kill -9 %d%n"
                 + "After some seconds the others serve all files again, and their admin pages say what happened.%n",

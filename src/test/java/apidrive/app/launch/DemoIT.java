@@ -71,7 +71,8 @@ class DemoIT {
 
             Row lost = rows.get(2);
             Path lostFolder = folder.resolve("data").resolve("node-3");
-            assertThat(client("put", "put", file.toString(), "--server", lost.page().toString())).isZero();
+            assertThat(client("up", "cp", file.toString(), "drive:@public/", "--server", lost.page().toString()))
+                    .isZero();
             switchPrimary(browser, rows.get(1), lost);
 
             kill(lost.pid());
@@ -84,7 +85,8 @@ class DemoIT {
             awaitText(browser, lost.page().getAuthority() + " stopped answering; 127.0.0.", "No machine may fail now");
             await().untilAsserted(() ->
                     assertThat(get(rows.get(0).page().resolve("/api/drive/files/public/samples/"))).contains("large"));
-            assertThat(client("get", "get", file + ".apidrive", "--out", folder.resolve("back").toString())).isZero();
+            assertThat(client("down", "cp", "drive:@public/" + file.getFileName(), folder.resolve("back").toString(),
+                    "--server", rows.get(0).page().toString())).isZero();
             assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
 
             assertThat(demo.stop()).isEqualTo(143);
