@@ -66,7 +66,7 @@ class DocumentedCommandsIT {
             String out = DocumentedCommands.run(folder, "export HOME=$PWD; unset XDG_CONFIG_HOME XDG_STATE_HOME",
                     "PATH='" + Path.of("ops").toAbsolutePath() + "':$PATH", lines);
 
-            assertThat(out).endsWith("Z  cat.jpg\n");
+            assertThat(out).containsPattern(" 5 B +\\d+ \\w{3} \\d{4}, \\d\\d:\\d\\d  cat.jpg\n$");
             assertThat(folder.resolve(".config/apidrive/login.json")).exists();
             assertThat(folder.resolve("restored/cat.jpg")).hasContent("a cat");
             assertThat(folder.resolve("cat.jpg")).hasContent("a cat");

@@ -40,6 +40,7 @@ import apidrive.common.manifest.PartialFile;
 import apidrive.common.name.FileName;
 import apidrive.common.name.ShellWord;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
@@ -161,7 +162,7 @@ final class GetCommand extends Subcommand {
         boolean isNew = download.saveAs(target, force);
         long bytes = Files.size(target);
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-        String text = isNew ? Progress.bytes(bytes) + " in " + Progress.duration(took) : "already downloaded";
+        String text = isNew ? Formats.bytes(bytes) + " in " + Progress.duration(took) : "already downloaded";
         report.addResult(new Document().with("File", target.toString()).with("Name", download.name())
                 .with("Bytes", bytes).with("Seconds", took.toNanos() / 1e9),
                 Table.printable(target + ": " + text), ExitCode.DONE);
@@ -209,7 +210,7 @@ final class GetCommand extends Subcommand {
             }
             long bytes = partialFile.writtenBytes();
             report.addResult(result(manifest, target, bytes, fetched, startNanos),
-                    Table.printable(target + ": ") + Progress.bytes(bytes) + " in "
+                    Table.printable(target + ": ") + Formats.bytes(bytes) + " in "
                     + manifest.count() + " chunks from " + manifest.endpoints().size() + " servers in "
                     + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos)), ExitCode.DONE);
         }

@@ -41,6 +41,7 @@ import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
 import apidrive.common.name.ShellWord;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Lifetime;
@@ -205,7 +206,7 @@ final class PutCommand extends Subcommand {
         report.addResult(new Document().with("File", file.toString()).with("Root", done.root().toString())
                 .with("Url", done.url().toString()).with("Link", link)
                 .with("Bytes", done.bytes()).with("Sha256", done.sha256()).with("Seconds", took.toNanos() / 1e9),
-                file + ": " + Progress.bytes(done.bytes()) + " in " + Progress.duration(took) + ", object "
+                file + ": " + Formats.bytes(done.bytes()) + " in " + Progress.duration(took) + ", object "
                 + done.root() + " " + link,
                 ExitCode.DONE);
     }
@@ -305,7 +306,7 @@ final class PutCommand extends Subcommand {
                 .with("CopiesStoredBefore", upload.resumedCopies())
                 .with("ChunksWithFewerCopies", upload.underReplicated())
                 .with("Seconds", done.took().toNanos() / 1e9),
-                done.file() + ": " + Progress.bytes(manifest.length()) + " in "
+                done.file() + ": " + Formats.bytes(manifest.length()) + " in "
                 + manifest.count() + copied + Progress.duration(done.took()) + ", manifest " + done.manifestPath()
                 + " (expires if unused; cp stores permanently)", ExitCode.DONE);
     }

@@ -81,7 +81,7 @@ final class RenewCommand extends Subcommand {
         String text = Table.printable(manifest.name()) + ": " + renewer.copies() + " copies of "
                 + renewer.chunks() + " of "
                 + manifest.count() + " chunks renewed";
-        text += renewer.earliest().map(until -> ", kept at least until " + until).orElse("");
+        text += renewer.earliest().map(until -> ", kept at least until " + Table.time(until)).orElse("");
         if (renewer.renewedElsewhere() > 0) {
             text += "; " + renewer.renewedElsewhere() + " chunks were renewed through other servers of the network";
         }

@@ -166,7 +166,7 @@ class ClientBasicsTest {
             progress.advance(10 << 20);
 
             assertThat(progress.line(Duration.ofSeconds(2)))
-                    .isEqualTo("get x:  20 % 20.0 MiB of 100.0 MiB, 5.0 MiB/s, 0:16 left");
+                    .isEqualTo("get x:  20 % 21 MB of 105 MB, 5.2 MB/s, 0:16 left");
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.client.chunks.FileDigest;
+import apidrive.client.cli.Table;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.Download;
 import apidrive.client.files.FileMetadata;
@@ -67,13 +68,14 @@ class FileCommandsTest {
         Cli.Run up = run("cp", "-r", photos, "drive:/round/");
         assertThat(up.code()).as(up.err()).isZero();
         assertThat(up.err()).contains("drive:/ is the public space");
-        assertThat(run("ls", "drive:/round/photos/film").out()).contains(" 20.0 MiB  ");
+        assertThat(run("ls", "drive:/round/photos/film").out()).contains(" 21 MB  ",
+                Table.time(Instant.parse(MONDAY)));
         assertThat(run("ls", "--bytes", "drive:/round/photos/film").out()).contains(" 20971520  ");
         assertThat(run("cp", "-r", photos, "drive:@public/round/").err()).startsWith("0 copied, 0 B in");
         Files.writeString(Files.createDirectories(folder.resolve("back/photos")).resolve("~"), "changed");
         Cli.Run down = run("cp", "-r", "drive:/round/photos", folder.resolve("back"));
 
-        assertThat(down.err()).startsWith("9 copied, 20.0 MiB");
+        assertThat(down.err()).startsWith("9 copied, 21 MB");
         assertThat(tree(folder.resolve("back/photos"))).isEqualTo(tree(photos));
         assertThat(run("cp", "-r", "drive:/round/photos", folder.resolve("back")).err()).endsWith("9 already there\n");
     }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import apidrive.client.cli.Table;
 import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +41,8 @@ class RenewCommandTest {
         Cli.Run run = Cli.run("renew", manifest);
 
         assertThat(run.code()).isZero();
-        assertThat(run.out()).contains("4600 copies of 2300 of 2300 chunks renewed", "2027-01-01T00:00:00Z");
+        assertThat(run.out()).contains("4600 copies of 2300 of 2300 chunks renewed",
+                Table.time(Instant.parse("2027-01-01T00:00:00Z")));
         assertThat(one.requests).containsExactly("POST batch/renew", "POST batch/renew", "POST batch/renew");
         assertThat(two.requests).hasSize(3);
     }

@@ -10,9 +10,10 @@ import java.util.Set;
 import apidrive.chunk.Slots;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.client.cli.Progress;
+import apidrive.client.cli.Table;
 import apidrive.client.http.NodeQuery;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.Formats;
 import apidrive.drive.backup.Snapshot;
 
 /** Makes, lists and drops the restore points in a folder. Methods throw a {@link CommandFailure} for the operator. */
@@ -49,8 +50,8 @@ public final class Backups {
     /** Prints a line for each restore point, the oldest first. */
     public void list() throws IOException {
         for (RestorePoint point : BackupFolder.open(path).points()) {
-            console.print(point.number() + "  " + point.summary().map(summary -> summary.time() + "  "
-                    + Progress.bytes(summary.bytes()) + "  " + summary.slots() + " slots  "
+            console.print(point.number() + "  " + point.summary().map(summary -> Table.time(summary.time()) + "  "
+                    + Formats.bytes(summary.bytes()) + "  " + summary.slots() + " slots  "
                     + (summary.missing() == 0 ? "complete" : summary.missing() + " missing")).orElse("unfinished"));
         }
     }
@@ -87,7 +88,7 @@ public final class Backups {
 
     private void drop(BackupFolder folder, List<RestorePoint> points) throws IOException {
         long freed = folder.drop(points, console::warn);
-        console.print("Restore points dropped: " + points.size() + "; freed " + Progress.bytes(freed) + ".");
+        console.print("Restore points dropped: " + points.size() + "; freed " + Formats.bytes(freed) + ".");
     }
 
     private boolean fill(BackupFolder folder, RestorePoint point, List<RestorePoint> earlier, BackupServer server,
@@ -139,7 +140,7 @@ public final class Backups {
 
     private void report(RestorePoint point, Snapshot snapshot, SegmentCopier.Counts counts, long start) {
         console.print("Restore point " + point.number() + " has the drive as of " + snapshot.time() + ": "
-                + Progress.bytes(counts.bytes) + ". New: " + Console.transferred(counts.copiedBytes, start) + ".");
+                + Formats.bytes(counts.bytes) + ". New: " + Console.transferred(counts.copiedBytes, start) + ".");
         console.print("Not in the backup: the master key, which a restore needs, and single chunks with a lease"
                 + (counts.blocked == 0 ? "." : ", and " + counts.blocked + " blocked files or objects."));
         if (counts.missing > 0) {

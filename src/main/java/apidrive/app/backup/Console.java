@@ -5,6 +5,7 @@ import java.time.Duration;
 
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
+import apidrive.common.text.Formats;
 
 /** Where a command prints: results to {@code out}; progress and faults to {@code err}. */
 public record Console(PrintWriter out, PrintWriter err, boolean isQuiet) {
@@ -27,7 +28,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean isQuiet) {
     /** Formats an amount that was transferred since {@code startNanos}: "2.0 GiB in 20.0 s (102.4 MiB/s)". */
     static String transferred(long bytes, long startNanos) {
         Duration took = Duration.ofNanos(Math.max(1, System.nanoTime() - startNanos));
-        return Progress.bytes(bytes) + " in " + Progress.duration(took) + " ("
-                + Progress.bytes(bytes * 1e9 / took.toNanos()) + "/s)";
+        return Formats.bytes(bytes) + " in " + Progress.duration(took) + " ("
+                + Formats.bytes(Math.round(bytes * 1e9 / took.toNanos())) + "/s)";
     }
 }

@@ -3,7 +3,6 @@ package apidrive.app.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -114,7 +113,7 @@ public final class Export {
                     + e.getMessage() + ". Name the folder of another full node with --data.");
         }
         console.warn("The names are those of this node's copy of the directory, from "
-                + copy.lastCommit().truncatedTo(ChronoUnit.SECONDS) + ".");
+                + Table.time(copy.lastCommit()) + ".");
         return copy.database();
     }
 

@@ -20,6 +20,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.text.Formats;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.dump.DumpWriter;
@@ -212,7 +213,7 @@ public final class DirectoryRestore {
 
     private long adopt(Connection connection, long atLeast, SignedDump dump) throws SQLException {
         return Adoption.adopt(connection, atLeast, tool.config().directory().restoreWindow(),
-                "the dump " + dump.id() + " of " + DirectoryTool.time(dump));
+                "the dump " + dump.id() + " of " + Formats.utc(dump.at()));
     }
 
     private long asOwner(Database.Work<Long> work) {

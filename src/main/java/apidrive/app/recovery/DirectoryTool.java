@@ -2,7 +2,6 @@ package apidrive.app.recovery;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -12,6 +11,7 @@ import apidrive.app.database.NodeDatabase;
 import apidrive.app.keys.CommandPeers;
 import apidrive.app.keys.NodeKeys;
 import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.client.cli.Table;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerClient;
@@ -20,6 +20,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.text.Formats;
 import apidrive.directory.connection.UnconfirmedReads;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.LocalDumps;
@@ -35,7 +36,7 @@ public final class DirectoryTool {
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);  // then no standby is there to confirm
     private static final String IDENTITY = "SELECT id, encrypted_key FROM directory.identity";
     private static final String EPOCH = "SELECT epoch FROM directory.identity";
-    private static final String ROW = "%-12s  %-20s  %5s  %9s  %13s  %s";
+    private static final String ROW = "%-12s  %-18s  %5s  %9s  %8s  %s";
 
     private record Identity(UUID id, String encryptedKey) {
     }
@@ -73,12 +74,12 @@ public final class DirectoryTool {
             throw noDump();
         }
         boolean isOneDrive = network.dumps().stream().map(SignedDump::directory).distinct().count() == 1;
-        out.println(ROW.formatted("ID", "TIME", "EPOCH", "FILES", "BYTES", "").stripTrailing());
+        out.println(ROW.formatted("ID", "TIME", "EPOCH", "FILES", "SIZE", "").stripTrailing());
         for (SignedDump dump : network.dumps()) {
             String note = (isOneDrive ? "" : "directory " + dump.directory() + " ")
                     + (network.isAvailable(dump) ? "" : "(on no server that answers)");
-            out.println(ROW.formatted(dump.id(), time(dump), dump.epoch(), dump.files(), dump.size(), note)
-                    .stripTrailing());
+            out.println(ROW.formatted(dump.id(), time(dump), dump.epoch(), dump.files(), Formats.bytes(dump.size()),
+                    note).stripTrailing());
         }
     }
 
@@ -198,6 +199,6 @@ public final class DirectoryTool {
     }
 
     static String time(SignedDump dump) {
-        return dump.at().truncatedTo(ChronoUnit.SECONDS).toString();
+        return Table.time(dump.at());
     }
 }

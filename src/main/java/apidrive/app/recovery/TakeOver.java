@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -16,6 +15,7 @@ import apidrive.app.keys.KeyReplacement;
 import apidrive.app.postgres.DirectoryCopy;
 import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.app.postgres.Maintenance;
+import apidrive.client.cli.Table;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.NetworkDumps;
@@ -126,7 +126,7 @@ public final class TakeOver {
         State state = state(copy);
         tool.requireOwn(state.id());
         out.println(group.roster().map(roster -> PossibleLoss.of(roster, self)).orElse(PossibleLoss.BEHIND).text()
-                + " Its last commit is from " + copy.lastCommit().truncatedTo(ChronoUnit.SECONDS) + ".");
+                + " Its last commit is from " + Table.time(copy.lastCommit()) + ".");
         network.dumps().stream().filter(state::lacks).filter(network::isAvailable).findFirst().ifPresent(dump ->
                 out.println("The dump " + dump.id() + " of " + DirectoryTool.time(dump) + " is later than this copy. "
                         + "'apidrive directory restore' would lose less."));

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleFunction;
 
 import apidrive.common.job.Threads;
+import apidrive.common.text.Formats;
 
 /** Shows the progress of a transfer on stderr: a bar on a terminal, otherwise a line every ten seconds. */
 public final class Progress implements Closeable {
@@ -20,7 +21,6 @@ public final class Progress implements Closeable {
     private static final int BAR_WIDTH = 24;
     private static final double SMOOTHING_SECONDS = 5;  // the rate is averaged over about this time
     private static final String CLEAR_LINE = "\r\u001b[K";
-    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
     /** Formats a number without a unit. */
     public static final DoubleFunction<String> PLAIN_COUNT = count -> String.format(Locale.ROOT, "%.0f", count);
@@ -40,7 +40,7 @@ public final class Progress implements Closeable {
 
     /** Counts bytes, from {@code done} up to {@code total}. */
     public Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String label, long total, long done) {
-        this(out, isQuiet, isTerminal, label, total, done, Progress::bytes);
+        this(out, isQuiet, isTerminal, label, total, done, bytes -> Formats.bytes(Math.round(bytes)));
     }
 
     /** Counts up to {@code total} items, formatted by {@code unit}. */
@@ -73,17 +73,6 @@ public final class Progress implements Closeable {
         } catch (IOException | UnsupportedOperationException e) {
             return System.console() != null && System.getenv("TERM") != null;
         }
-    }
-
-    /** Formats 1536 as "1.5 KiB". */
-    public static String bytes(double count) {
-        int unit = 0;
-        double value = count;
-        while (value >= 1024 && unit < UNITS.length - 1) {
-            value /= 1024;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
     }
 
     public synchronized void advance(long bytes) {

@@ -2,9 +2,12 @@ package apidrive.client.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Locale;
 
 import apidrive.common.name.Printable;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -18,6 +21,11 @@ public final class Table {
         return document.get(name)
                 .map(value -> value instanceof Double number ? String.format(Locale.ROOT, "%.2f", number)
                 : printable(value.toString())).orElse("-");
+    }
+
+    /** Formats a time in the zone of this computer. */
+    public static String time(Instant at) {
+        return Formats.time(at, ZoneId.systemDefault());
     }
 
     /** A document as one line of JSON. */

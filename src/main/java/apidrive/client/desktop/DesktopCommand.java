@@ -15,9 +15,9 @@ import java.util.concurrent.ExecutionException;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.LocalArguments;
-import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.DesktopProtocol;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,8 +64,8 @@ public final class DesktopCommand extends Subcommand {
             DesktopIdentity identity = registration.identity(settings, folder, out);
             PieceFolder pieces = new PieceFolder(createPieceFolder(folder, identity), size);
             DesktopProtocol.Stat stat = pieces.stat();
-            out.println("lending " + Progress.bytes(size) + " in " + folder + ", " + Progress.bytes(stat.used())
-                    + " used" + (stat.capacity() < size ? "; the disk has room for " + Progress.bytes(stat.capacity())
+            out.println("lending " + Formats.bytes(size) + " in " + folder + ", " + Formats.bytes(stat.used())
+                    + " used" + (stat.capacity() < size ? "; the disk has room for " + Formats.bytes(stat.capacity())
                     : ""));
             out.flush();
             new ServerLinks(folder, identity, pieces, out).run();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.client.cli.Progress;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.DesktopFrame;
 import apidrive.common.wire.DesktopProtocol;
 
@@ -51,7 +51,7 @@ final class PieceFolder {
         long capacity = stat().capacity();
         if (data.length > before && used + data.length - before > capacity) {
             throw new IOException(capacity < size ? "the disk is full"
-                    : "the " + Progress.bytes(size) + " that this member lends are used up");
+                    : "the " + Formats.bytes(size) + " that this member lends are used up");
         }
         DurableFiles.createFolder(file.getParent().getParent());
         DurableFiles.createFolder(file.getParent());

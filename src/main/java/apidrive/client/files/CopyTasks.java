@@ -15,6 +15,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
 
 /** Copies the files of a command, several at a time, with one progress bar for all. */
@@ -70,7 +71,7 @@ public final class CopyTasks {
         if (copied.get() + present.get() == 0) {
             return;
         }
-        transfer.note(copied + " copied, " + Progress.bytes(copiedBytes.get()) + " in "
+        transfer.note(copied + " copied, " + Formats.bytes(copiedBytes.get()) + " in "
                 + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos))
                 + (present.get() == 0 ? "" : "; " + present + " already there"));
     }

@@ -79,7 +79,7 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
             return "  (locked by a legal hold)";
         }
         return document.text("RetainUntil").map(Instant::parse).filter(Instant.now()::isBefore)
-                .map(until -> "  (locked until " + until + ")").orElse("");
+                .map(until -> "  (locked until " + Table.time(until) + ")").orElse("");
     }
 
     /** The headers that make a request fail if the file has other bytes by now. */

@@ -1,13 +1,12 @@
 package apidrive.client.files;
 
 import java.io.PrintWriter;
-import java.time.temporal.ChronoUnit;
 
 import apidrive.client.cli.ExitCode;
-import apidrive.client.cli.Progress;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
+import apidrive.common.text.Formats;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,7 +17,7 @@ import picocli.CommandLine.Parameters;
     "Prints the size, the time of the last change and the name. Folders end in a slash."},
     footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos")
 public final class LsCommand extends Subcommand {
-    private static final String ROW = "%14s  %-20s  %s%n";
+    private static final String ROW = "%16s  %18s  %s%n";
 
     @Parameters(paramLabel = "PATH", arity = "0..1", defaultValue = "drive:/",
             description = "A folder or file. Default: ${DEFAULT-VALUE}.")
@@ -57,9 +56,9 @@ public final class LsCommand extends Subcommand {
         if (isJson) {
             out.println(Table.json(file.document()));
         } else {
-            String size = isExact ? Long.toString(file.size()) : Progress.bytes(file.size());
+            String size = isExact ? Long.toString(file.size()) : Formats.bytes(file.size());
             out.printf(ROW, file.isFolder() ? "" : size,
-                    file.modifiedAt().map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString()).orElse(""),
+                    file.modifiedAt().map(Table::time).orElse(""),
                     Table.printable(file.name()) + (file.isFolder() ? "/" : file.lockNote()));
         }
     }

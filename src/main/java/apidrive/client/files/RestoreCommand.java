@@ -33,10 +33,9 @@ import picocli.CommandLine.Parameters;
     "  apidrive restore drive:/photos/cat.jpg",
     "  apidrive restore --keep-both drive:/photos"})
 public final class RestoreCommand extends Subcommand {
-    private static final String ROW = "%-24s  %s%s%s%n";
+    private static final String ROW = "%18s  %s%s%s%n";
     private static final int MAX_NUMBER = 100;  // of a name such as "a (2).txt"
-    private static final Comparator<Document> BY_TIME =
-            Comparator.comparing(item -> Instant.parse(item.text("DeletedAt").orElseThrow()));
+    private static final Comparator<Document> BY_TIME = Comparator.comparing(RestoreCommand::deletedAt);
 
     @Parameters(paramLabel = "PATH", arity = "0..*", description = "Old paths of the files and folders.")
     private List<DrivePath> paths = List.of(DrivePath.TOP);
@@ -83,7 +82,7 @@ public final class RestoreCommand extends Subcommand {
                 .collect(Collectors.groupingBy(RestoreCommand::group, LinkedHashMap::new, Collectors.toList()))
                 .values()) {
             out.printf(separator);
-            group.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), top, Table.value(item, "Path"),
+            group.forEach(item -> out.printf(ROW, Table.time(deletedAt(item)), top, Table.value(item, "Path"),
                     isMoved(item) ? "  (moved, not deleted)" : ""));
             separator = "%n";
         }
@@ -134,6 +133,10 @@ public final class RestoreCommand extends Subcommand {
         return trash.stream().filter(item -> !path.isFolder() && path(item).equals(path.path())).max(BY_TIME)
                 .or(() -> trash.stream().filter(item -> isMoved(item) ? path(item).equals(folder.path())
                         : folder.contains(path(item))).max(BY_TIME));
+    }
+
+    private static Instant deletedAt(Document item) {
+        return Instant.parse(item.text("DeletedAt").orElseThrow());
     }
 
     private static String path(Document item) {

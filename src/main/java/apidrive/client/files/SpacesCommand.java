@@ -4,11 +4,11 @@ import java.io.PrintWriter;
 import java.util.OptionalLong;
 
 import apidrive.client.cli.ExitCode;
-import apidrive.client.cli.Progress;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.login.ServerOptions;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,6 +46,6 @@ public final class SpacesCommand extends Subcommand {
 
     private static String size(Document space, String name) {
         OptionalLong bytes = space.number(name);
-        return bytes.isPresent() ? Progress.bytes(bytes.getAsLong()) : "-";
+        return bytes.isPresent() ? Formats.bytes(bytes.getAsLong()) : "-";
     }
 }

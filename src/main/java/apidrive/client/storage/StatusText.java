@@ -3,9 +3,9 @@ package apidrive.client.storage;
 import java.io.PrintWriter;
 import java.util.List;
 
-import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerResponse;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Durations;
 
@@ -23,7 +23,7 @@ final class StatusText {
             String age = status.get("Policy", Document.class).flatMap(policy -> policy.text("MinAge"))
                     .flatMap(Durations::parse).filter(minAge -> !minAge.isZero())
                     .map(minAge -> ", once they are older than " + Durations.text(minAge)).orElse("");
-            out.println("Files to move: " + Progress.bytes(waiting) + age);
+            out.println("Files to move: " + Formats.bytes(waiting) + age);
         }
         status.text("Error").ifPresent(error -> out.println("Moving is stuck: " + Table.printable(error)));
         printCount(status, "DegradedStripes", "Stripes to repair: ", out);
@@ -43,8 +43,8 @@ final class StatusText {
             long capacity = store.number("Capacity").orElse(-1);
             long free = Math.max(0, capacity - store.number("Used").orElse(0));
             out.printf(ROW, Table.value(store, "Kind"), Table.value(store, "State"),
-                    Progress.bytes(store.number("Bytes").orElse(0)), capacity < 0 ? "-" : Progress.bytes(free),
-                    capacity < 0 ? "-" : Progress.bytes(capacity),
+                    Formats.bytes(store.number("Bytes").orElse(0)), capacity < 0 ? "-" : Formats.bytes(free),
+                    capacity < 0 ? "-" : Formats.bytes(capacity),
                     Table.value(store, "Name") + store.text("Error").map(error -> ": " + Table.printable(error))
                             .orElse(""));
         }

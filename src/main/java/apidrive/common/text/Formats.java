@@ -13,7 +13,8 @@ import java.util.Locale;
 public final class Formats {
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB");
     private static final BigDecimal NEXT_UNIT = new BigDecimal("999.5");  // would be rounded to 1000
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm", Locale.US);
+    /** Also reads what {@link #time} has written. */
+    public static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm", Locale.US);
 
     private Formats() {
     }

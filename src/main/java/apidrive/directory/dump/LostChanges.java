@@ -1,12 +1,12 @@
 package apidrive.directory.dump;
 
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 import apidrive.common.name.Printable;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.text.Formats;
 
 /**
  * The changes that a restore undoes, according to the history of files and the audit log of the present directory.
@@ -34,7 +34,7 @@ public record LostChanges(long files, long audited, List<String> revocations) {
     public static LostChanges since(Database directory, Instant dump) {
         return new LostChanges(directory.first(FILES, row -> row.getLong(1), dump).orElseThrow(),
                 directory.first(AUDITED, row -> row.getLong(1), dump).orElseThrow(),
-                directory.rows(REVOCATIONS, row -> Instants.instant(row, 1).truncatedTo(ChronoUnit.SECONDS) + " "
+                directory.rows(REVOCATIONS, row -> Formats.utc(Instants.instant(row, 1)) + " "
                         + row.getString(2) + " " + Printable.of(row.getString(3)), dump, dump));
     }
 }

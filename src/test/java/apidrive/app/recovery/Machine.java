@@ -143,7 +143,7 @@ final class Machine {
             admin.post("jobs/directory-dump/run");
             return database.number("SELECT count(*) FROM apidrive.directory_dump WHERE is_complete") == 0 ? null
                     : command(DirectoryTool::listDumps).lines().dropWhile(line -> !line.startsWith("ID ")).skip(1)
-                            .findFirst().orElseThrow().split(" +");
+                            .findFirst().orElseThrow().split(" {2,}");
         }, row -> row != null && row.length == 5 && row[3].equals(Integer.toString(files)))[0];
     }
 

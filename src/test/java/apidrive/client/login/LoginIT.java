@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.client.FakeServer;
+import apidrive.client.cli.Table;
 import apidrive.client.files.DrivePath;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.Chunk;
@@ -273,7 +275,8 @@ class LoginIT {
         assertThat(web.get(link).status()).isEqualTo(401);
         assertThat(web.get(link, "Authorization", basic).text()).isEqualTo("linked");
         String line = ok("ada", "shares").lines().filter(one -> one.contains(url)).findFirst().orElseThrow();
-        assertThat(line).contains("drive:@ada/linked", "see,read", "ends 2099-01-31T17:00", "1 of 3", "password");
+        assertThat(line).contains("drive:@ada/linked", "see,read", "1 of 3", "password",
+                "ends " + Table.time(Instant.parse("2099-01-31T17:00:00Z")));
 
         ok("ada", "unshare", line.split(" ")[0]);
 

@@ -160,7 +160,7 @@ class DesktopStoreIT extends ByteStoreContract {
 
             assertFails(() -> store.put(UUID.randomUUID(), bytes(1)), STORE_FULL);
             assertFails(() -> store.put(key, bytes(MIB)), STORE_FULL);  // this write really fails with ENOSPC
-            assertThat(restarted.output()).contains("the disk has room for 1.0 MiB", "PUT failed: the disk is full");
+            assertThat(restarted.output()).contains("the disk has room for 1 MB", "PUT failed: the disk is full");
             assertThat(store.get(key)).contains(bytes(MIB));
             assertThat(folder.resolve("pieces/incoming.tmp")).doesNotExist();
             Files.delete(folder.resolve("other"));

@@ -213,7 +213,7 @@ class DesktopsIT {
                 .contains("run apidrive login");
         assertThat(Cli.run("login", node.uri(""), "--user", "ada", "--password-file", password).code()).isZero();
         try (TestDesktop first = TestDesktop.restart(disk, "--zone", "home", "--login-password-file", password)) {
-            assertThat(first.output()).contains("registered as '", " disk' at ", "lending 1.0 GiB in " + disk);
+            assertThat(first.output()).contains("registered as '", " disk' at ", "lending 1.1 GB in " + disk);
         }
         assertThat(Cli.run("logout").code()).isZero();
 

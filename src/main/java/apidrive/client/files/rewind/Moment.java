@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Durations;
 
 /** Reads a moment in the past as people type it. */
@@ -21,8 +22,8 @@ final class Moment {
     }
 
     /**
-     * Reads a time of RFC 3339; a date and time, or the start of a date, in the zone of {@code now}; or a duration
-     * before {@code now}, such as {@code 2h} or {@code PT2H}. Returns empty for any other text.
+     * Reads a time of RFC 3339; a date and time, also as commands print them, or the start of a date, in the zone of
+     * {@code now}; or a duration before {@code now}, such as {@code 2h}. Returns empty for any other text.
      */
     static Optional<Instant> parse(String typed, ZonedDateTime now) {
         try {
@@ -36,6 +37,9 @@ final class Moment {
         Optional<Duration> ago = Durations.parse(text);
         if (ago.isPresent()) {
             return now.toInstant().minus(ago.get());
+        }
+        if (text.contains(",")) {
+            return LocalDateTime.parse(text, Formats.TIME).atZone(now.getZone()).toInstant();
         }
         String time = text.toUpperCase(Locale.ROOT).replace(' ', 'T');
         if (WITH_OFFSET.matcher(time).matches()) {

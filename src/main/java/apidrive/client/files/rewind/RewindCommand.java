@@ -2,9 +2,7 @@ package apidrive.client.files.rewind;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,8 +55,7 @@ public final class RewindCommand extends Subcommand {
         try (Http http = drive.http()) {
             DriveFiles files = drive.files(http);
             Preview preview = new Preview(files, folder, moment);
-            note((isDryRun ? "a rewind would take " : "rewinding ") + folder + " to "
-                    + DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(moment.atZone(ZoneId.systemDefault())));
+            note((isDryRun ? "a rewind would take " : "rewinding ") + folder + " to " + Table.time(moment));
             for (Effect effect : Effect.values()) {
                 if (isDryRun || effect.isWarning()) {
                     preview.printItems(effect, out());

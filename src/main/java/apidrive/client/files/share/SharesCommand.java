@@ -1,5 +1,6 @@
 package apidrive.client.files.share;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ public final class SharesCommand extends Subcommand {
         List<String> parts = new ArrayList<>(List.of(Table.value(share, "Id"), path(share),
                 share.text("Url").orElse(recipient),
                 rights.stream().map(String::valueOf).collect(Collectors.joining(","))));
-        share.text("EndsAt").ifPresent(time -> parts.add("ends " + time));
+        share.text("EndsAt").ifPresent(time -> parts.add("ends " + Table.time(Instant.parse(time))));
         share.number("MaxDownloads")
                 .ifPresent(limit -> parts.add(Table.value(share, "Downloads") + " of " + limit + " downloads"));
         if (share.get("HasPassword", Boolean.class).orElse(false)) {

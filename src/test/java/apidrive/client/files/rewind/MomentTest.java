@@ -14,7 +14,8 @@ class MomentTest {
     @Test
     void reads_times_dates_and_durations_as_the_same_moment() {
         assertThat(List.of("2026-12-26T23:00:00Z", "2026-12-26t18:00:00.000-05:00", "2026-12-26 23:00Z",
-                "2026-12-27 00:00", "2026-12-27T00:00:00", "2026-12-27", "1d", "24h", "1440m", "86400s", "P1D"))
+                "2026-12-27 00:00", "2026-12-27T00:00:00", "2026-12-27", "1d", "24h", "1440m", "86400s", "P1D",
+                "27 Dec 2026, 00:00"))
                 .allSatisfy(text -> assertThat(Moment.parse(text, NOW)).as(text)
                         .contains(Instant.parse("2026-12-26T23:00:00Z")));
     }
