@@ -17,6 +17,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.account, directory.membership,
       directory.credential, directory.session, directory.sign_in_failure, directory.account_key TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.provider, directory.provider_link, directory.provider_group TO
       "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ldap_run TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows() TO "${runner}";
 

@@ -101,3 +101,23 @@ ALTER TABLE directory.origin
         REFERENCES directory.provider (id) ON DELETE CASCADE;
 
 COMMENT ON COLUMN directory.origin.provider IS 'The target, if it is an identity provider';
+
+CREATE TABLE directory.ldap_run (
+    kind    text        NOT NULL PRIMARY KEY REFERENCES directory.provider ON DELETE CASCADE CHECK (kind = 'ldap'),
+    at      timestamptz NOT NULL,
+    people  integer     NOT NULL,
+    groups  integer     NOT NULL,
+    problem text
+);
+
+COMMENT ON TABLE directory.ldap_run IS 'One row for the last run of the job that follows the LDAP server';
+COMMENT ON COLUMN directory.ldap_run.kind IS 'The provider';
+COMMENT ON COLUMN directory.ldap_run.at IS 'When the run ended';
+COMMENT ON COLUMN directory.ldap_run.people IS 'Enabled people that the server listed';
+COMMENT ON COLUMN directory.ldap_run.groups IS 'Groups that the server listed';
+COMMENT ON COLUMN directory.ldap_run.problem IS 'Why the run disabled nobody; null: there was no problem';
+
+ALTER TABLE directory.account ADD COLUMN is_disabled_by_provider boolean NOT NULL DEFAULT false;
+
+COMMENT ON COLUMN directory.account.is_disabled_by_provider IS
+    'Whether a job has disabled it because the person has left, and may enable it again';

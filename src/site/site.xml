@@ -41,6 +41,7 @@
       <item name="High availability with your own PostgreSQL" href="high-availability.html"/>
       <item name="Settings" href="settings.html"/>
       <item name="Accounts and groups" href="accounts.html"/>
+      <item name="LDAP and Active Directory" href="ldap.html"/>
       <item name="After a break-in" href="break-in.html"/>
       <item name="Security" href="security.html"/>
       <item name="What limits the database" href="limits.html"/>

@@ -15,6 +15,7 @@ import apidrive.api.accounts.ShareResource;
 import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.drive.AccountAdminResource;
+import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.ShareAdminResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
@@ -36,15 +37,17 @@ import apidrive.directory.account.Devices;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Members;
-import apidrive.directory.account.PasswordSource;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.ldap.LdapSetup;
+import apidrive.directory.ldap.LdapSignIn;
 import apidrive.directory.listing.Listing;
 import apidrive.directory.listing.Search;
 import apidrive.directory.log.RecentFiles;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.policy.Policies;
+import apidrive.directory.provider.Providers;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
@@ -85,6 +88,7 @@ final class AccessModule implements AutoCloseable {
     private final Authenticator authenticator;
     private final Grants grants;
     private final Search search;
+    private final LdapSignIn ldap;
     private final Optional<Mailer> mailer;
 
     AccessModule(NodeContext context, ClientAddresses addresses, PolicyModule policy) {
@@ -96,6 +100,7 @@ final class AccessModule implements AutoCloseable {
         this.masterKey = context.directory().masterKey();
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
+        this.ldap = new LdapSignIn(directory, new Providers(directory, masterKey), clock);
         this.search = new Search(directory, policies());
         this.mailer = config.access().smtp().map(Mailer::new);
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
@@ -141,7 +146,7 @@ final class AccessModule implements AutoCloseable {
     }
 
     private Passwords passwords(Database database) {
-        return new Passwords(database, clock, PasswordSource.NONE);
+        return new Passwords(database, clock, ldap);
     }
 
     /** The resources for accounts, shares and search. {@code database} is the directory's database. */
@@ -168,6 +173,7 @@ final class AccessModule implements AutoCloseable {
                 new SearchResource(authenticator, search),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 policy.resource(),
+                new LdapResource(new LdapSetup(database, new Providers(database, masterKey), clock)),
                 new AccountAdminResource(accounts, new Members(database), passwords, spaces, policy.stored(),
                         config.url()));
     }

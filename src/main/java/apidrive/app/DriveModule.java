@@ -40,6 +40,7 @@ import apidrive.directory.connection.JobLock;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.history.HistoryJob;
 import apidrive.directory.inline.InlineUsageJob;
+import apidrive.directory.ldap.LdapJob;
 import apidrive.directory.legacy.Annotations;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.HifadhiInstances;
@@ -167,6 +168,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
+        jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));
         jobs.add(inline);
         jobs.addAll(hifadhi.jobs());
         this.receivers =

@@ -92,6 +92,8 @@ public enum Problem {
     CHECKSUM_MISMATCH(460, "Checksum mismatch"),
     /** A call to another server failed. */
     PEER_FAILED(502, "Another server failed"),
+    /** The identity provider is down, or its answer is not valid. */
+    PROVIDER_FAILED(502, "The identity provider failed"),
     INTERNAL(500, "Internal error"),
     BUSY(503, "The server is busy"),
     NOT_READY(503, "Not ready"),

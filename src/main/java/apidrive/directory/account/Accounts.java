@@ -54,6 +54,9 @@ public final class Accounts {
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
     private static final String UPDATE = """
             UPDATE directory.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
+    private static final String OVERRULE_PROVIDER = """
+            UPDATE directory.account SET is_disabled_by_provider = false
+             WHERE account = ? AND is_disabled_by_provider""";
     private static final String SET_EMAIL = "UPDATE directory.account SET email = ? WHERE account = ?";
     private static final String DELETE = "DELETE FROM directory.account WHERE account = ?";
     private static final String DELETE_LINKS = "DELETE FROM directory.credential WHERE account = ? AND kind = 'link'";
@@ -192,6 +195,13 @@ public final class Accounts {
                 new Update(Optional.empty(), Optional.of(isAdministrator), Optional.empty()), actor);
     }
 
+    /** Disables or enables an account in the caller's transaction, like {@link #update}. */
+    public static void setDisabled(Connection connection, String name, boolean isDisabled, Audit.Actor actor)
+            throws SQLException {
+        update(connection, lockForRevocation(connection, name),
+                new Update(Optional.empty(), Optional.empty(), Optional.of(isDisabled)), actor);
+    }
+
     private static void update(Connection connection, Account account, Update update, Audit.Actor actor)
             throws SQLException {
         boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
@@ -212,6 +222,9 @@ public final class Accounts {
             Audit.recordSuccess(connection, actor, "change-account",
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
             Sql.run(connection, UPDATE, displayName, isAdministrator, isDisabled, account.id());
+        }
+        if (update.isDisabled().isPresent()) {
+            Sql.run(connection, OVERRULE_PROVIDER, account.id());
         }
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id());
@@ -277,7 +290,7 @@ public final class Accounts {
     }
 
     /** Locks an account like {@link #lock}, and first its spaces, in order to take rights away. */
-    static Account lockForRevocation(Connection connection, String name) throws SQLException {
+    public static Account lockForRevocation(Connection connection, String name) throws SQLException {
         Spaces.lockForRevocation(connection, find(connection, BY_NAME, name).id());
         return lock(connection, name);
     }

@@ -66,6 +66,9 @@ public final class Passwords {
         return check.verify(typedName, password, device.client()).flatMap(verified -> database.inTransaction(
                 connection -> {
             Account account = verified.account();
+            if (verified.credential().isEmpty()) {
+                LdapAccounts.requireLinked(connection, account);
+            }
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in", "by password");
             return verified.credential().isEmpty() ? Sessions.openByProvider(connection, account, "ldap", device)
                     : Sessions.open(connection, account.name(), account.id(), verified.credential().get(), device);
@@ -167,6 +170,9 @@ public final class Passwords {
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
             }
+            if (!locksOut) {
+                LdapAccounts.refuse(connection, account);
+            }
             Optional<UUID> creator =
                     Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             Audit.recordSuccess(connection, actor, CREATE_LINK, account.name());
@@ -243,6 +249,7 @@ public final class Passwords {
     }
 
     private static UUID insert(Connection connection, Account account, String hash) throws SQLException {
+        LdapAccounts.refuse(connection, account);
         return Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), account.id(), hash).orElseThrow();
     }
 

@@ -20,6 +20,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.LdapAccounts;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
@@ -53,6 +54,11 @@ public final class ProviderLinks {
         return database.rows(OF_ACCOUNT, Link::of, account);
     }
 
+    /** Returns a person who is linked or waits. */
+    public Optional<Link> find(ProviderKind kind, String subject) {
+        return database.autocommit(connection -> Link.find(connection, kind, subject));
+    }
+
     /** Returns the account for which a person probably waits: one without a link that has the address or the name. */
     public Optional<String> suggestAccount(Link link) {
         return database.autocommit(connection -> ProviderAccounts.namesake(connection, link.kind(), link.person()));
@@ -66,8 +72,8 @@ public final class ProviderLinks {
 
     /**
      * Links a waiting person to an existing account, or to a new one if {@code name} is empty. The existing account
-     * loses its password, so that the provider decides from now on; that of the actor keeps it. Throws NOT_FOUND,
-     * MALFORMED, and NAME_TAKEN if the person or the account has a link.
+     * loses its password, so that the provider decides from now on; with OpenID Connect, that of the actor keeps it.
+     * Throws NOT_FOUND, MALFORMED, and NAME_TAKEN if the person or the account has a link.
      */
     public void link(ProviderKind kind, String subject, Optional<String> name, Audit.Actor actor) {
         database.run(connection -> {
@@ -99,6 +105,8 @@ public final class ProviderLinks {
         if (!actor.account().equals(Optional.of(account.id()))) {
             Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             ExternalSignIn.endOtherSignIns(connection, account.id());
+        } else if (provider.kind() == ProviderKind.LDAP) {
+            LdapAccounts.removeOwnPassword(connection, actor);
         }
         return account.id();
     }

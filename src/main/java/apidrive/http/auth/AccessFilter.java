@@ -55,6 +55,14 @@ public final class AccessFilter extends HttpFilter {
         return admin(request).actor();
     }
 
+    /** Returns the administrator like {@link #actor}. Throws FORBIDDEN for a token, which must not decide this. */
+    public static Audit.Actor actorWithSession(HttpServletRequest request) {
+        if (identity(request).session().isEmpty()) {
+            throw FORBIDDEN.because("sign in as an administrator for this; a token is not enough");
+        }
+        return actor(request);
+    }
+
     /** Checks the administrator again. A route that reads its body as a stream calls this before it acts. */
     public static void recheck(HttpServletRequest request) {
         ((Runnable) request.getAttribute(RECHECK)).run();

@@ -53,6 +53,7 @@ public final class RouteTable {
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
         /api/admin/policy                           jax-rs    admin    admin    none     no-store directory
+        /api/admin/ldap/*                           jax-rs    admin    admin    none     no-store directory
         /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory

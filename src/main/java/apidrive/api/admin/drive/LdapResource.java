@@ -1,0 +1,70 @@
+package apidrive.api.admin.drive;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import apidrive.directory.ldap.LdapSetup;
+import apidrive.directory.provider.CheckStep;
+import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
+
+/** The settings for LDAP and Active Directory. All but reading them needs a session. */
+@Path("/api/admin/ldap")
+@Produces(Format.JSON_TYPE)
+public final class LdapResource {
+    private final LdapSetup setup;
+
+    public LdapResource(LdapSetup setup) {
+        this.setup = setup;
+    }
+
+    @GET
+    public Document describe() {
+        return setup.describe();
+    }
+
+    @PUT
+    @Consumes(Format.JSON_TYPE)
+    public Document save(Document body, @Context HttpServletRequest request) {
+        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        setup.save(settings(body).document(), actor);
+        return describe();
+    }
+
+    @POST
+    @Path("test")
+    @Consumes(Format.JSON_TYPE)
+    public Document test(Document body, @Context HttpServletRequest request) {
+        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        Fields fields = settings(body, "TestName", "TestPassword");
+        return CheckStep.report(setup.test(body, fields.text("TestName").filter(Predicate.not(String::isBlank)),
+                fields.text("TestPassword").filter(Predicate.not(String::isEmpty)), actor));
+    }
+
+    @POST
+    @Path("people")
+    @Consumes(Format.JSON_TYPE)
+    public Document lookUp(Document body, @Context HttpServletRequest request) {
+        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        List<String> names = new Fields(body).only("Names").texts("Names").orElse(List.of());
+        return new Document().with("NotFound", setup.lookUp(names, actor));
+    }
+
+    private static Fields settings(Document body, String... more) {
+        return new Fields(body)
+                .only(Stream.concat(LdapSetup.MEMBERS.stream(), Stream.of(more)).toArray(String[]::new));
+    }
+}

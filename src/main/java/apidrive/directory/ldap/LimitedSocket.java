@@ -1,0 +1,72 @@
+package apidrive.directory.ldap;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A socket that limits the time and the bytes of each answer. JNDI limits neither a TLS handshake, nor an answer that
+ * arrives byte by byte, nor the size of a message.
+ */
+final class LimitedSocket extends Socket {
+    private static final int MAX_ANSWER = 8 << 20;  // bytes; a page of entries has about 100 kB
+
+    private final Duration timeout;
+    private volatile long deadline;
+    private volatile long received;
+    private volatile Optional<String> exceeded = Optional.empty();
+
+    LimitedSocket(Duration timeout) {
+        this.timeout = timeout;
+        startRequest();
+    }
+
+    /** Resets both limits. */
+    void startRequest() {
+        deadline = System.nanoTime() + timeout.toNanos();
+        received = 0;
+    }
+
+    /** Returns a sentence about the limit that ended the connection. JNDI reports only that it has ended. */
+    Optional<String> exceededLimit() {
+        return exceeded;
+    }
+
+    @Override
+    public InputStream getInputStream() throws IOException {
+        return new FilterInputStream(super.getInputStream()) {
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                if (received > MAX_ANSWER) {
+                    throw exceed("The server sent an answer of more than " + (MAX_ANSWER >> 20) + " MiB.");
+                }
+                while (deadline - System.nanoTime() > 0) {  // a new request may move the deadline during a read
+                    setSoTimeout((int) Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis()));
+                    try {
+                        int count = in.read(buffer, offset, length);
+                        received += count;
+                        return count;
+                    } catch (SocketTimeoutException e) {
+                        continue;
+                    }
+                }
+                throw exceed("The server did not answer within " + timeout.toSeconds() + " s.");
+            }
+        };
+    }
+
+    private IOException exceed(String sentence) {
+        exceeded = Optional.of(sentence);
+        return new IOException(sentence);
+    }
+}

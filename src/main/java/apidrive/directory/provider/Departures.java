@@ -1,0 +1,63 @@
+package apidrive.directory.provider;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
+
+/**
+ * Disables the accounts of people who have left a provider, and enables them when they are back. An account that an
+ * administrator has disabled stays so. Changes throw FORBIDDEN if the provider is suspended. Thread-safe.
+ */
+public record Departures(Database database, Provider provider) {
+    private static final Audit.Actor ACTOR = new Audit.Actor(Follower.ACTOR, null);
+    private static final String LINKED = """
+            SELECT account.name FROM directory.provider_link JOIN directory.account USING (account)
+             WHERE kind = ? AND issuer = ?
+            """;
+    private static final String DISABLED = LINKED + "AND is_disabled";
+    private static final String HAS_LEFT = LINKED + "AND subject = ? AND is_disabled_by_provider";
+    private static final String MARK = "UPDATE directory.account SET is_disabled_by_provider = true WHERE name = ?";
+
+    /** Returns the names of the linked accounts that are disabled, for whatever reason. */
+    public Set<String> disabledAccounts() {
+        return Set.copyOf(database.rows(DISABLED, row -> row.getString(1), provider.kind().text(), provider.issuer()));
+    }
+
+    /** Disables the account of a person, if there is one. It keeps its files, groups and credentials. */
+    public void disable(String subject) {
+        database.run(connection -> {
+            ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
+            Optional<String> name = Link.find(connection, provider.kind(), subject).flatMap(Link::account);
+            if (name.isPresent() && !Accounts.lockForRevocation(connection, name.get()).isDisabled()) {
+                Accounts.setDisabled(connection, name.get(), true, ACTOR);
+                Sql.run(connection, MARK, name.get());
+            }
+        });
+    }
+
+    /** Enables the account of a person, if {@link #disable} was the last to decide. */
+    public void enable(String subject) {
+        database.autocommit(connection -> findLeft(connection, subject)).ifPresent(name -> database.run(connection -> {
+            ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
+            Origins.Target account =
+                    Origins.Target.of(OriginKind.ACCOUNT, Accounts.lockForRevocation(connection, name).id());
+            if (findLeft(connection, subject).equals(Optional.of(name))) {
+                Accounts.setDisabled(connection, name, false, ACTOR);
+                Origins.inherit(connection, account, row.id());
+            }
+        }));
+    }
+
+    private Optional<String> findLeft(Connection connection, String subject) throws SQLException {
+        return Sql.first(connection, HAS_LEFT, row -> row.getString(1), provider.kind().text(), provider.issuer(),
+                subject);
+    }
+}

@@ -1,0 +1,175 @@
+package apidrive.directory.ldap;
+
+import static apidrive.directory.provider.ProviderKind.LDAP;
+import static apidrive.testing.Slapd.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import apidrive.common.wire.Document;
+import apidrive.directory.account.Audit;
+import apidrive.directory.provider.ProviderLinks;
+import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.Slapd;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.Test;
+
+/** Setting up LDAP, and signing in with it. */
+class LdapSignInIT extends Company {
+    private static final String NEW_PASSWORD = "several unrelated words";
+
+    @Test
+    void the_first_sign_in_creates_the_account_with_its_groups_and_rights() {
+        String ada = slapd.person(base, "ada", "displayName: Ada Lovelace", "mail: ada@example.org");
+        slapd.group(base, "Design", ada);
+        slapd.group(base, "admins", ada);
+        save("AdministratorGroup", "admins", "Url", slapd.tlsUrl(), "CaCertificate", slapd.certificate());
+
+        TestClient browser = browser("Ada@example.org");
+
+        assertThat(account("ada").displayName()).isEqualTo("Ada Lovelace");
+        assertThat(account("ada").hasPassword()).isFalse();
+        assertThat(browser.write("/api/drive/files/design/plan.txt", "plan")).isEqualTo(201);
+        assertThat(browser.get("/api/admin/ldap").is(200).text()).doesNotContain(Slapd.READER_PASSWORD);
+        assertThat(node.directory().texts("SELECT provider::text FROM directory.provider UNION ALL "
+                + "SELECT audit::text FROM directory.audit")).noneMatch(row -> row.contains("secret "));
+    }
+
+    @Test
+    void refuses_wrong_empty_and_injected_input_in_every_route() {
+        slapd.person(base, "bob");
+        slapd.person(base, "twin1", "mail: twins@example.org");
+        slapd.person(base, "twin2", "mail: twins@example.org");
+        save();
+
+        for (String route : List.of("/api/drive/session", "/api/drive/jwt", "/api/auth/login")) {
+            String body = "{\"name\": \"bob\", \"password\": \"%s\"}";
+            assertThat(TestClient.of(node).postJson(route, body.formatted("")).status()).as(route).isIn(400, 401);
+            TestClient.of(node).postJson(route, body.formatted(PASSWORD)).is(200);
+        }
+        assertThat(List.of("b*", "*", "bob)(uid=*", "twins@example.org"))
+                .allSatisfy(name -> signIn(name, PASSWORD).is(401));
+    }
+
+    @Test
+    void five_wrong_passwords_lock_the_address_out_also_of_the_test_button() {
+        slapd.person(base, "carl");
+        save();
+
+        IntStream.range(0, 5).forEach(any -> signIn("carl", "wrong").is(401));
+
+        signIn("CARL", PASSWORD).is(429);
+        signIn("\uff43arl", PASSWORD).is(401);
+        test("TestName", "carl", "TestPassword", PASSWORD).is(429);
+    }
+
+    @Test
+    void a_new_person_with_an_old_name_does_not_get_the_account() {
+        String dn = slapd.person(base, "dora");
+        save();
+        browser("dora");
+        slapd.rename(dn, "uid=dorothy");
+        slapd.modify(slapd.person(base, "dora"), "replace", "userPassword", "of the namesake");
+
+        signIn("dora", "of the namesake").is(401);
+        assertThat(browser("dorothy").ok("GET", "/api/drive/session").text("Account")).contains("dora");
+    }
+
+    @Test
+    void a_name_that_exists_locally_needs_a_link_by_an_administrator() {
+        TestClient emma = invite(admin, "emma");
+        admin.ok("PUT", "accounts/emma", "IsAdministrator", true);
+        slapd.person(base, "emma");
+        save();
+        signIn("emma", PASSWORD).is(401);
+
+        assertThat(admin.ok("POST", "ldap/people", "Names", List.of("emma", "unknown")).get("NotFound"))
+                .contains(List.of("unknown"));
+        signIn("emma", PASSWORD).is(401);
+        String subject = new ProviderLinks(database).all(LDAP).findFirst().orElseThrow().person().subject();
+        new ProviderLinks(database).link(LDAP, subject, Optional.of("emma"), new Audit.Actor("operator", null));
+
+        signIn("emma", PASSWORD).is(200);
+        signIn("emma", TestAccounts.PASSWORD).is(401);
+    }
+
+    @Test
+    void an_account_of_the_server_gets_no_local_password() {
+        slapd.person(base, "finn", "mail: finn@example.org");
+        save();
+        TestClient finn = browser("finn");
+
+        finn.json("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW_PASSWORD).is(403);
+        admin.post("accounts/finn/password-link").is(403);
+
+        assertThat(account("finn").hasPassword()).isFalse();
+    }
+
+    @Test
+    void a_server_that_is_down_refuses_its_people_but_not_local_accounts() {
+        slapd.person(base, "gus");
+        save();
+        TestClient gus = browser("gus");
+        slapd.close();
+        try {
+            assertThat(signIn("gus", PASSWORD).is(502).problem()).endsWith("provider-failed");
+            signIn("root", TestAccounts.PASSWORD).is(200);
+            gus.get("/api/drive/account").is(200);
+        } finally {
+            slapd.start();
+        }
+    }
+
+    @Test
+    void the_test_names_the_step_that_fails() {
+        slapd.group(base, "Staff", slapd.person(base, "hana"));
+        slapd.group(slapd.add("ou=other," + base, "objectClass: organizationalUnit"), "twice");
+        slapd.group(base, "twice");
+
+        assertThat(lastStep("Url", "ldap://127.0.0.1:" + Ports.next())).startsWith("Address failed");
+        assertThat(lastStep("Url", slapd.tlsUrl())).startsWith("TLS failed");
+        assertThat(lastStep("BindPassword", "wrong")).startsWith("Bind failed");
+        assertThat(lastStep("GroupBase", "ou=missing," + base)).startsWith("Base failed").contains("ou=missing");
+        assertThat(lastStep("PeopleFilter", "(uid=nobody)")).startsWith("People failed").contains("(uid=nobody)");
+        assertThat(lastStep("PeopleFilter", "(uid)")).startsWith("People failed").contains("filter is invalid");
+        assertThat(lastStep("NameAttribute", "title")).startsWith("People failed").contains("no title");
+        assertThat(lastStep("AdministratorGroup", "staff")).startsWith("Groups failed").contains("Write 'Staff'");
+        assertThat(lastStep("AdministratorGroup", "twice")).startsWith("Groups failed").contains("same name");
+        assertThat(lastStep()).startsWith("Groups warning").contains("twice");
+        assertThat(lastStep("TestName", "hana", "TestPassword", "wrong")).startsWith("Sign-in failed");
+        assertThat(lastStep("TestName", "hana", "TestPassword", PASSWORD)).startsWith("Sign-in passed")
+                .contains("Staff");
+        admin.json("PUT", "ldap", slapd.settings(base, "BindPassword", "wrong")).is(400);
+        assertThat(admin.ok("GET", "ldap").get("Settings")).isEmpty();
+    }
+
+    @Test
+    void the_stored_bind_password_goes_to_no_other_address() {
+        slapd.person(base, "ida");
+        save("CaCertificate", slapd.certificate());
+
+        save("CaCertificate", slapd.certificate(), "BindPassword", null, "GroupPrefix", "drive-");
+        for (Document changed : List.of(slapd.settings(base, "BindPassword", null),
+                slapd.settings(base, "BindPassword", "", "CaCertificate", slapd.certificate(), "Url", slapd.tlsUrl()),
+                slapd.settings(base, "BindPassword", null, "CaCertificate", slapd.certificate(), "BindDn", base))) {
+            assertThat(admin.json("POST", "ldap/test", changed).is(400).text()).contains("enter the bind password");
+            assertThat(admin.json("PUT", "ldap", changed).is(400).text()).contains("enter the bind password");
+        }
+        administrator(node).json("PUT", "/api/admin/ldap", slapd.settings(base)).is(403);
+    }
+
+    private Reply test(Object... changes) {
+        return admin.json("POST", "ldap/test", slapd.settings(base, changes));
+    }
+
+    private String lastStep(Object... changes) {
+        List<?> steps = test(changes).ok().get("Steps", List.class).orElseThrow();
+        return String.join(" ", ((Document) steps.get(steps.size() - 1)).members().values().toArray(String[]::new));
+    }
+}
