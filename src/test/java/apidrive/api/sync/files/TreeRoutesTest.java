@@ -18,8 +18,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.app.SharedNode;
-import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.right.Caller;
@@ -29,35 +27,12 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The files of a sync app. Ada and Bob are in one group. */
-class TreeRoutesTest {
+/** The files of a sync app. */
+class TreeRoutesTest extends TwoPeople {
     private static final String TAG = "d:getetag";
     private static final String LETTERS = "oc:permissions";
-
-    @SharedNode
-    private static TestNode node;
-    private static TestClient admin;
-
-    private final SyncApp ada = SyncApp.invite(admin, "ada");
-    private final SyncApp bob = SyncApp.invite(admin, "bob");
-    private final String team = "team-" + ada.name();
-    private final String teamFolder = team + " (group)/";
-    private final String fromAda = " (from " + ada.name() + ")";
-
-    @BeforeAll
-    static void start() {
-        admin = TestAccounts.administrator(node);
-    }
-
-    @BeforeEach
-    void createGroup() {
-        admin.ok("POST", "/api/admin/accounts", "Name", team, "IsGroup", true);
-        Stream.of(ada, bob).forEach(one -> admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + one.name()));
-    }
 
     @Test
     void a_file_keeps_its_id_date_and_checksum() {
@@ -103,7 +78,7 @@ class TreeRoutesTest {
 
     @Test
     void the_top_gets_a_new_tag_when_a_share_or_a_group_comes_or_goes() {
-        write(ada, "above/shared/file");
+        store(ada, "above/shared/file");
         Set<String> tags = new HashSet<>(Set.of(bob.property("", TAG)));
 
         share("above/shared/", "read");
@@ -117,7 +92,7 @@ class TreeRoutesTest {
 
     @Test
     void rights_that_come_with_a_group_give_a_new_tag() {
-        write(ada, "shared/inner/file");
+        store(ada, "shared/inner/file");
         admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + bob.name());
         share("shared/", "read");
         TestFiles.share(ada.browser(), ada.name() + "/shared/inner/", "With", team, "Rights", List.of("change"));
@@ -130,8 +105,8 @@ class TreeRoutesTest {
 
     @Test
     void the_letters_follow_the_rights() {
-        Stream.of("read/file", "read/inner/file", "plan.odt", "inbox/file").forEach(path -> write(ada, path));
-        write(bob, "own");
+        Stream.of("read/file", "read/inner/file", "plan.odt", "inbox/file").forEach(path -> store(ada, path));
+        store(bob, "own");
         share("read/", "read");
         share("read/inner/", "read", "add", "change", "delete");
         share("plan.odt", "read", "change", "delete");
@@ -148,9 +123,9 @@ class TreeRoutesTest {
 
     @Test
     void the_top_of_a_group_or_share_is_not_deleted_moved_or_replaced() {
-        Stream.of("shared/file", "plan").forEach(path -> write(ada, path));
+        Stream.of("shared/file", "plan").forEach(path -> store(ada, path));
         Stream.of("shared/", "plan").forEach(path -> share(path, "read", "change", "delete"));
-        write(bob, "own/file");
+        store(bob, "own/file");
 
         for (String top : List.of("", teamFolder, "shared" + fromAda, "plan" + fromAda)) {
             assertThat(bob.files().status("DELETE", encoded(top))).isEqualTo(403);
@@ -163,9 +138,9 @@ class TreeRoutesTest {
 
     @Test
     void no_two_entries_have_the_same_name() {
-        Stream.of("a/Docs/file", "b/docs/file").forEach(path -> write(ada, path));
+        Stream.of("a/Docs/file", "b/docs/file").forEach(path -> store(ada, path));
         Stream.of("a/Docs/", "b/docs/").forEach(path -> share(path, "read"));
-        Stream.of(teamFolder + "own", "twin", "twin/inner").forEach(path -> write(bob, path));
+        Stream.of(teamFolder + "own", "twin", "twin/inner").forEach(path -> store(bob, path));
 
         Map<String, String> ids = bob.list("", "oc:id");
 
@@ -177,7 +152,7 @@ class TreeRoutesTest {
 
     @Test
     void the_name_of_a_share_does_not_pass_to_another() {
-        Stream.of("a/Docs/file", "b/Docs/file").forEach(path -> write(ada, path));
+        Stream.of("a/Docs/file", "b/Docs/file").forEach(path -> store(ada, path));
         share("b/Docs/", "read");
         assertThat(bob.list("", TAG)).containsKey("Docs" + fromAda + "/");
 
@@ -189,7 +164,7 @@ class TreeRoutesTest {
     @Test
     void a_share_with_an_empty_or_long_name_gets_one_that_the_app_accepts() {
         String longest = "\u4e2d".repeat(85);
-        Stream.of("a//file", longest + "/file", "a/" + longest).forEach(path -> write(ada, path));
+        Stream.of("a//file", longest + "/file", "a/" + longest).forEach(path -> store(ada, path));
         Stream.of("a//", longest + "/", "a/" + longest).forEach(path -> share(path, "read"));
 
         assertThat(bob.list("", TAG).keySet()).hasSize(4)
@@ -200,7 +175,7 @@ class TreeRoutesTest {
     @Test
     void an_encrypted_space_is_left_out_but_the_groups_of_its_owner_sync() {
         String upload = "/remote.php/dav/uploads/" + ada.name() + "/1/";
-        write(ada, "stands-for-an-encrypted-name");
+        store(ada, "stands-for-an-encrypted-name");
         encrypt(ada.name());
 
         assertThat(ada.list("", TAG)).containsOnlyKeys(teamFolder);
@@ -217,7 +192,7 @@ class TreeRoutesTest {
 
     @Test
     void a_listing_that_fails_after_its_start_never_ends_as_a_shorter_one() {
-        write(ada, "own");
+        store(ada, "own");
         node.directory().execute("""
                 UPDATE directory.right SET is_recursive = false
                  WHERE space = (SELECT space FROM directory.space WHERE name = '%s')""".formatted(team));
@@ -231,7 +206,7 @@ class TreeRoutesTest {
 
     @Test
     void a_share_that_ends_during_a_listing_is_left_out() throws IOException {
-        write(ada, "shared/file");
+        store(ada, "shared/file");
         share("shared/", "read");
         Database database = new Database(node.directory().runner());
         PersonalTree tree = new PersonalTree(database, new Caller(bob.name(), "127.0.0.1/32", false,
@@ -247,7 +222,7 @@ class TreeRoutesTest {
 
     @Test
     void no_folder_begins_with_a_byte_order_mark() {
-        write(ada, "\uFEFFa/\uFEFFb/file");
+        store(ada, "\uFEFFa/\uFEFFb/file");
         share("\uFEFFa/", "read");
 
         String top = "_\uFEFFa" + fromAda + "/";
@@ -259,7 +234,7 @@ class TreeRoutesTest {
 
     @Test
     void a_move_replaces_nothing_unless_it_says_so() {
-        Stream.of("a", "b", "c/file", "d/file").forEach(path -> write(ada, path));
+        Stream.of("a", "b", "c/file", "d/file").forEach(path -> store(ada, path));
 
         assertThat(List.of(ada.move("a", "b"), ada.move("c", "d"))).containsOnly(412);
         assertThat(ada.files().with("Overwrite", "T", "Destination", ada.base() + "b").status("MOVE", "a"))
@@ -268,7 +243,7 @@ class TreeRoutesTest {
 
     @Test
     void a_limited_credential_syncs_only_its_folder() {
-        Stream.of("photos/a", "secret").forEach(path -> write(ada, path));
+        Stream.of("photos/a", "secret").forEach(path -> store(ada, path));
         String password = TestAccounts.credential(ada.browser(), "app-password", "Space", ada.name(),
                 "Path", "photos/", "Access", "add");
         SyncApp limited = new SyncApp(ada.name(), ada.browser(), ada.client().signedOut().basic(password));
@@ -280,7 +255,7 @@ class TreeRoutesTest {
 
     @Test
     void the_tree_of_another_person_and_a_missing_folder_are_errors() {
-        write(ada, "file");
+        store(ada, "file");
 
         assertThat(bob.propfind(ada.base(), "1", TAG).status()).isEqualTo(404);
         assertThat(bob.propfind(bob.base() + "missing/", "1", TAG).status()).isEqualTo(404);
@@ -300,7 +275,7 @@ class TreeRoutesTest {
 
     @Test
     void a_client_cannot_set_a_property_that_apps_obey() {
-        write(ada, "file");
+        store(ada, "file");
         ada.files().call("PROPPATCH", "file", """
                 <propertyupdate xmlns="DAV:"><set><prop><downloadURL xmlns="http://owncloud.org/ns">http://127.0.0.2/
                 </downloadURL></prop></set></propertyupdate>""".getBytes(UTF_8));
@@ -322,7 +297,8 @@ class TreeRoutesTest {
                 "UPDATE directory.space SET key_id = uuid_send(account) WHERE name = '" + space + "'");
     }
 
-    private static void write(SyncApp owner, String path) {
+    /** Writes through the native API, which also takes the names that a sync app could not send. */
+    private static void store(SyncApp owner, String path) {
         owner.browser().put(FILES + owner.name() + "/" + encoded(path), path).is(201);
     }
 
