@@ -32,12 +32,6 @@ public record PathDetails(PathState state, Instant createdAt, Instant storedAt, 
             SELECT %s, details.* FROM %s,
                    directory.describe_entry(space, entries[cardinality(entries)]) AS details"""
             .formatted(PathState.COLUMNS, PathState.FROM);
-    /** An entry that has moved to another space has left a row with its number in the trash, which has no path. */
-    private static final String PATHS = """
-            SELECT (SELECT name FROM directory.space WHERE space = entry.space), path
-              FROM unnest(?::bigint[]) WITH ORDINALITY AS given (id, number)
-             CROSS JOIN LATERAL (SELECT space, parent, key FROM directory.entry WHERE entry = id OFFSET 0) AS entry %s
-             ORDER BY number""".formatted(PathLookup.WITH_PATH);
 
     /** Returns a file or folder; empty if it does not exist or the caller may not see it. */
     public static Optional<PathDetails> find(Database database, FilePath path, Caller caller) {
@@ -53,9 +47,8 @@ public record PathDetails(PathState state, Instant createdAt, Instant storedAt, 
      */
     public static List<PathDetails> findByIds(Connection connection, List<Long> ids, Caller caller)
             throws SQLException {
-        List<PathLookup.Request> requests = Sql.rows(connection, PATHS,
-                row -> new PathLookup.Request(FilePath.parse(row.getString(1), row.getString(2)), caller),
-                connection.createArrayOf("bigint", ids.toArray()));
+        List<PathLookup.Request> requests = PathLookup.pathsOf(connection, ids).stream()
+                .map(path -> new PathLookup.Request(path, caller)).toList();
         return Sql.rows(connection, FIND + " ORDER BY number",
                 row -> read(row, PathState.read(connection, row, requests)), PathLookup.json(requests))
                 .stream().filter(details -> details.state.found().isVisible()).toList();

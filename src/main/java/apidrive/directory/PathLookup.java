@@ -39,9 +39,12 @@ public final class PathLookup {
     private static final String PATH = """
             SELECT path FROM directory.space JOIN directory.entry USING (space) %s
              WHERE name = ? AND entry = ?""".formatted(WITH_PATH);
+    /** An entry that has moved to another space has left a row with its number in the trash, which has no path. */
     private static final String PATHS = """
-            SELECT (SELECT name FROM directory.space WHERE space = entry.space), path FROM directory.entry %s
-             WHERE entry = ?""".formatted(WITH_PATH);
+            SELECT (SELECT name FROM directory.space WHERE space = entry.space), path
+              FROM unnest(?::bigint[]) WITH ORDINALITY AS given (id, number)
+             CROSS JOIN LATERAL (SELECT space, parent, key FROM directory.entry WHERE entry = id OFFSET 0) AS entry %s
+             ORDER BY number""".formatted(WITH_PATH);
 
     /**
      * The existing entries along a path.
@@ -158,9 +161,10 @@ public final class PathLookup {
         return path.get();
     }
 
-    /** Returns the paths of the entries with this number, in all spaces and outside the trash. Checks no rights. */
-    public static List<FilePath> pathsOf(Connection connection, long id) throws SQLException {
-        return Sql.rows(connection, PATHS, row -> FilePath.parse(row.getString(1), row.getString(2)), id);
+    /** Returns the paths of the entries with these numbers in order, except in the trash. Checks no rights. */
+    public static List<FilePath> pathsOf(Connection connection, List<Long> ids) throws SQLException {
+        return Sql.rows(connection, PATHS, row -> FilePath.parse(row.getString(1), row.getString(2)),
+                connection.createArrayOf("bigint", ids.toArray()));
     }
 
     public static RuntimeException notFound(FilePath path) {

@@ -98,7 +98,7 @@ public final class PersonalTree {
 
     /** Returns the file or folder with this {@link Resource#id}; empty if the tree has none. */
     public Optional<TreeEntry> findById(long id) {
-        return database.autocommit(connection -> PathLookup.pathsOf(connection, id)).stream()
+        return database.autocommit(connection -> PathLookup.pathsOf(connection, List.of(id))).stream()
                 .flatMap(path -> resources.findWithTotal(path, caller).flatMap(this::entry).stream()).findFirst();
     }
 
