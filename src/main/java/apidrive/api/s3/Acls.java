@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.access.CannedAcl;
 import apidrive.http.Answer;
 
@@ -60,7 +61,7 @@ record Acls(S3Storage storage, S3Call call) {
             grants.add(element(XmlElement.of("Grantee").add("URI", grant.grantee()), "Group", grant.permission()));
         }
         grants.add(element(call.owner("Grantee"), "CanonicalUser", FULL_CONTROL));
-        return call.answer(XmlElement.root(ROOT).add(call.owner("Owner")).add(grants));
+        return call.answer(S3Xml.root(ROOT).add(call.owner("Owner")).add(grants));
     }
 
     private static XmlElement element(XmlElement grantee, String type, String permission) {

@@ -4,8 +4,9 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static jakarta.servlet.http.HttpServletResponse.SC_NO_CONTENT;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.Answer;
 
 /** Answers {@code ?encryption}. As at Amazon, all objects are encrypted with AES-256, and a client cannot end that. */
@@ -15,7 +16,7 @@ record BucketEncryption(S3Storage storage, S3Call call) {
 
     Answer get() {
         requireBucket();
-        return call.answer(XmlElement.root(ROOT).add(XmlElement.of("Rule")
+        return call.answer(S3Xml.root(ROOT).add(XmlElement.of("Rule")
                 .add(XmlElement.of(DEFAULT).add("SSEAlgorithm", Features.AES256)).add("BucketKeyEnabled", false)));
     }
 

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.LifecycleRule;
 import apidrive.directory.s3.LifecycleRule.Current;
 import apidrive.directory.s3.LifecycleRule.Filter;
@@ -48,7 +49,7 @@ record BucketLifecycle(S3Storage storage, S3Call call) {
     }
 
     private static XmlElement document(List<LifecycleRule> rules) {
-        return XmlElement.root(ROOT).addAll(rules.stream().map(BucketLifecycle::describe));
+        return S3Xml.root(ROOT).addAll(rules.stream().map(BucketLifecycle::describe));
     }
 
     private static XmlElement describe(LifecycleRule rule) {

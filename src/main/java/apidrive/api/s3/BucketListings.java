@@ -11,11 +11,12 @@ import java.util.Iterator;
 import java.util.Optional;
 
 import apidrive.api.s3.convert.XmlKeys;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.name.BucketName;
 import apidrive.common.sql.Page;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.s3.Multipart;
 import apidrive.http.Answer;
@@ -50,7 +51,7 @@ record BucketListings(S3Storage storage, S3Call call) {
                 new Multipart.Query(call.bucket(), parameter("prefix"), XmlKeys.key(parameter("key-marker")),
                         request.parameter("upload-id-marker").filter(id -> !id.isEmpty()), limit));
         Optional<Multipart.Summary> last = page.continuesAfter();
-        return call.answer(XmlElement.root("ListMultipartUploadsResult").add("Bucket", call.bucket())
+        return call.answer(S3Xml.root("ListMultipartUploadsResult").add("Bucket", call.bucket())
                 .add("KeyMarker", encode(parameter("key-marker"))).add("UploadIdMarker", parameter("upload-id-marker"))
                 .add("NextKeyMarker", encode(last.map(upload -> XmlKeys.marker(upload.key().key())).orElse("")))
                 .add("NextUploadIdMarker", last.map(upload -> upload.id().toString()).orElse(""))
@@ -60,7 +61,7 @@ record BucketListings(S3Storage storage, S3Call call) {
     }
 
     private void writeBuckets(OutputStream out, Iterator<Entry> buckets, int limit) throws IOException {
-        write(out, XmlElement.DECLARATION + "<ListAllMyBucketsResult xmlns=\"" + XmlElement.NAMESPACE + "\">"
+        write(out, XmlElement.DECLARATION + "<ListAllMyBucketsResult xmlns=\"" + S3Xml.NAMESPACE + "\">"
                 + call.owner("Owner").toXml() + "<Buckets>");
         String last = "";
         for (int count = 0; count < limit && buckets.hasNext(); count++) {

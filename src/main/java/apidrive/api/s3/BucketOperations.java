@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
 
 import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.common.name.BucketName;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.Bucket;
 import apidrive.directory.access.CannedAcl;
 import apidrive.directory.s3.BucketSettings;
@@ -57,12 +58,12 @@ record BucketOperations(S3Storage storage, S3Call call) {
 
     /** The location is the name that the client gave. It has no effect on where the bytes are. */
     Answer getLocation() {
-        return call.answer(XmlElement.root("LocationConstraint").withText(location().orElse("")));
+        return call.answer(S3Xml.root("LocationConstraint").withText(location().orElse("")));
     }
 
     Answer getVersioning() {
         Bucket bucket = storage.buckets().get(call.space(), call.bucket(), call.caller());
-        XmlElement root = XmlElement.root("VersioningConfiguration");
+        XmlElement root = S3Xml.root("VersioningConfiguration");
         return call.answer(switch (bucket.versioning()) {
             case NEVER -> root;
             case ENABLED -> root.add("Status", "Enabled");

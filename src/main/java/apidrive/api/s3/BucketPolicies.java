@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.common.wire.Format;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.access.AccessControls;
 import apidrive.directory.access.BucketAccess;
 import apidrive.http.Answer;
@@ -53,13 +54,13 @@ record BucketPolicies(S3Storage storage, S3Call call) {
     }
 
     Answer getStatus() {
-        return call.answer(XmlElement.root("PolicyStatus").add("IsPublic", settings().isPublic()));
+        return call.answer(S3Xml.root("PolicyStatus").add("IsPublic", settings().isPublic()));
     }
 
     Answer getBlock() {
         AccessControls.Block block = settings().controls().block().orElseThrow(() ->
                 S3Error.NO_SUCH_PUBLIC_ACCESS_BLOCK.because("The bucket has no public access block."));
-        return call.answer(XmlElement.root(BLOCK).add(BLOCK_FLAGS[0], block.blocksAcls())
+        return call.answer(S3Xml.root(BLOCK).add(BLOCK_FLAGS[0], block.blocksAcls())
                 .add(BLOCK_FLAGS[1], block.ignoresAcls()).add(BLOCK_FLAGS[2], block.blocksPolicy())
                 .add(BLOCK_FLAGS[3], block.restrictsPolicy()));
     }
@@ -80,7 +81,7 @@ record BucketPolicies(S3Storage storage, S3Call call) {
     Answer getOwnership() {
         String ownership = settings().controls().ownership().orElseThrow(() ->
                 S3Error.OWNERSHIP_CONTROLS_NOT_FOUND.because("The bucket has no ownership controls."));
-        return call.answer(XmlElement.root(OWNERSHIP).add(XmlElement.of("Rule").add("ObjectOwnership", ownership)));
+        return call.answer(S3Xml.root(OWNERSHIP).add(XmlElement.of("Rule").add("ObjectOwnership", ownership)));
     }
 
     Answer putOwnership() {

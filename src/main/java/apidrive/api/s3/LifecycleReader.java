@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.LifecycleRule;
 import apidrive.directory.s3.LifecycleRule.Current;
 import apidrive.directory.s3.LifecycleRule.Filter;

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.s3.BucketLocks;
 import apidrive.directory.s3.DefaultRetention;
@@ -22,7 +23,7 @@ record LockOperations(S3Storage storage, S3Call call) {
     Answer getConfiguration() {
         BucketLocks.Configuration configuration = storage.bucketLocks().get(call.space(), call.bucket(), call.caller())
                 .orElseThrow(() -> S3Error.NO_LOCK_OF_BUCKET.because("The bucket has no object lock."));
-        XmlElement root = XmlElement.root(CONFIGURATION).add("ObjectLockEnabled", ENABLED);
+        XmlElement root = S3Xml.root(CONFIGURATION).add("ObjectLockEnabled", ENABLED);
         configuration.defaultRetention().ifPresent(rule -> root.add(XmlElement.of("Rule").add(describe(rule))));
         return call.answer(root);
     }
@@ -40,7 +41,7 @@ record LockOperations(S3Storage storage, S3Call call) {
     Answer getRetention() {
         ObjectLock.Retention retention = lock().retention()
                 .orElseThrow(() -> S3Error.NO_LOCK_OF_VERSION.because("The version has no retention."));
-        return call.answer(XmlElement.root("Retention").add("Mode", retention.mode())
+        return call.answer(S3Xml.root("Retention").add("Mode", retention.mode())
                 .add("RetainUntilDate", retention.until()));
     }
 
@@ -59,7 +60,7 @@ record LockOperations(S3Storage storage, S3Call call) {
     Answer getLegalHold() {
         boolean isOn = lock().legalHold()
                 .orElseThrow(() -> S3Error.NO_LOCK_OF_VERSION.because("The version has never had a legal hold."));
-        return call.answer(XmlElement.root("LegalHold").add("Status", LockHeaders.status(isOn)));
+        return call.answer(S3Xml.root("LegalHold").add("Status", LockHeaders.status(isOn)));
     }
 
     Answer putLegalHold() {

@@ -22,12 +22,13 @@ import apidrive.api.s3.convert.MultipartChecksum;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.HashingStream;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.drive.upload.Destination;
@@ -112,7 +113,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
 
     /** Returns a root element with the bucket and the key. */
     XmlElement root(String name) {
-        return XmlElement.root(name).add("Bucket", call.bucket()).add("Key", call.request().key());
+        return S3Xml.root(name).add("Bucket", call.bucket()).add("Key", call.request().key());
     }
 
     /** Adds the time, the ETag and the checksum of a part. */

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.webhook.EventFilter;
 import apidrive.directory.webhook.EventFilter.Kind;
 import apidrive.http.Answer;
@@ -27,7 +28,7 @@ record Notifications(S3Storage storage, S3Call call) {
     private static final String SUFFIX = "suffix";
 
     Answer get() {
-        return call.answer(XmlElement.root(ROOT).addAll(
+        return call.answer(S3Xml.root(ROOT).addAll(
                 storage.notifications().get(call.space(), call.bucket(), call.caller()).stream()
                         .flatMap(webhook -> webhook.filters().stream().map(filter -> write(webhook.arn(), filter)))));
     }

@@ -10,9 +10,10 @@ import java.util.stream.IntStream;
 import apidrive.api.s3.convert.MultipartChecksum;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Multipart;
 import apidrive.http.Answer;
@@ -31,7 +32,7 @@ record ObjectAttributes(S3Storage storage, S3Call call) {
         }
         KeyVersion version = new ObjectReads(storage, call).find();
         S3Conditions.of(call.request(), "").require(version);
-        XmlElement root = XmlElement.root("GetObjectAttributesResponse");
+        XmlElement root = S3Xml.root("GetObjectAttributesResponse");
         NAMES.stream().filter(wanted::contains).forEach(name -> attribute(name, version).ifPresent(root::add));
         return ObjectHeaders.withVersion(call.answer(root), version)
                 .with("Last-Modified", HttpDate.of(ObjectHeaders.lastModified(version)));

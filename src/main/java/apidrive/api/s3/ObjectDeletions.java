@@ -12,9 +12,10 @@ import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.KeyDeletions.Deletion;
 import apidrive.http.Answer;
 import com.google.common.collect.Lists;
@@ -45,7 +46,7 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
             throw S3Error.MALFORMED_XML.because("A request deletes 1 to " + MAX_KEYS + " objects.");
         }
         boolean isQuiet = root.text("Quiet").orElse("").strip().equalsIgnoreCase("true");
-        XmlElement results = XmlElement.root("DeleteResult");
+        XmlElement results = S3Xml.root("DeleteResult");
         for (List<Deletion> batch : Lists.partition(all, BATCH)) {
             results.addAll(delete(batch).stream().filter(result -> !isQuiet || result.name().equals("Error")));
         }

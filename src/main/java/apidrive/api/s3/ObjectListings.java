@@ -10,9 +10,10 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.XmlKeys;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.common.sql.Page;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.KeyListing.Line;
 import apidrive.directory.s3.KeyQuery;
 import apidrive.directory.s3.KeyVersion;
@@ -68,7 +69,7 @@ record ObjectListings(S3Storage storage, S3Call call) {
 
     /** Returns the elements that all three listings have. */
     private XmlElement root(String name, KeyQuery query, Page<?> page) {
-        return XmlElement.root(name).add("Name", call.bucket()).add("Prefix", encode(query.prefix()))
+        return S3Xml.root(name).add("Name", call.bucket()).add("Prefix", encode(query.prefix()))
                 .add("Delimiter", nonEmpty("delimiter").map(this::encode)).add("MaxKeys", query.limit())
                 .add("EncodingType", XmlKeys.encodingType(call.request()))
                 .add("IsTruncated", page.continuesAfter().isPresent());

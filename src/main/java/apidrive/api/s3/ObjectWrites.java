@@ -15,7 +15,7 @@ import apidrive.api.s3.convert.MultipartChecksum;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.FileVersion;
@@ -55,7 +55,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         Optional<Keys.Copied> stored = copyBytes(copy, source.drive());
         Keys.Copied copied = stored.orElseGet(() ->
                 storage.keys().copy(copy, call.key(), call.caller(), S3Conditions.ofWrite(call.request())));
-        Answer answer = call.answer(MultipartChecksum.addWithType(XmlElement.root("CopyObjectResult")
+        Answer answer = call.answer(MultipartChecksum.addWithType(S3Xml.root("CopyObjectResult")
                 .add("LastModified", copied.copy().storedAt())
                 .add("ETag", ObjectHeaders.entityTag(copied.copy().file())), copied.copy().attributes().checksum()));
         new ExpiryHeaders(storage, call).add(answer, copied.copy());

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.api.s3.convert.ObjectHeaders;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Operation;
 import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyVersion;
@@ -35,7 +35,7 @@ record PartCopy(S3Storage storage, S3Call call) {
                 call.slow().keepAlive(() -> withHeaders(Answer.of(SC_OK), source));
                 return bytes.next();
             }), span.length(), Map::of);
-            return withHeaders(call.answer(MultipartUploads.describe(XmlElement.root("CopyPartResult"), part)),
+            return withHeaders(call.answer(MultipartUploads.describe(S3Xml.root("CopyPartResult"), part)),
                     source);
         }
     }

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.PostPolicy;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.wire.BulkInput;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.account.Identity;
 import apidrive.http.Answer;
 import apidrive.http.form.FilePart;

@@ -4,8 +4,8 @@ import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import apidrive.api.s3.convert.XmlKeys;
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.Drive;

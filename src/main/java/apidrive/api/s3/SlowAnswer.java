@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-import apidrive.api.s3.format.XmlElement;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.download.ContentHeaders;

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.wire.HeaderText;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.BucketSettings;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.http.Answer;
@@ -112,7 +113,7 @@ record Tagging(S3Storage storage, S3Call call) {
     }
 
     private static XmlElement document(Map<String, String> tags) {
-        return XmlElement.root(ROOT).add(XmlElement.of("TagSet").addAll(describe(tags)));
+        return S3Xml.root(ROOT).add(XmlElement.of("TagSet").addAll(describe(tags)));
     }
 
     private static void add(Map<String, String> tags, String name, String value, int limit) {

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Objects;
 
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.api.s3.format.S3Failure;
-import apidrive.api.s3.format.XmlElement;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.xml.XmlElement;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

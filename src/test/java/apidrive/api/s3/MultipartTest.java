@@ -264,6 +264,7 @@ class MultipartTest {
         CompletedPart second = upload.part(2, SMALL);
 
         assertFails("MalformedXML", upload::complete);
+        assertFails("MalformedXML", () -> upload.complete(first.copy(part -> part.partNumber(null))));
         assertFails("EntityTooSmall", () -> upload.complete(first, second));
         assertFails("InvalidPartOrder", () -> upload.complete(second, first));
         assertFails("InvalidPart", () -> upload.complete(first.copy(part -> part.partNumber(3))));

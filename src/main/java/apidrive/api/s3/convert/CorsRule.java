@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.xml.XmlElement;
 
 /**
  * A CORS rule of a bucket ("CORSRule" in the Amazon S3 API Reference). An origin or a header may have one {@code *},
@@ -37,7 +38,7 @@ public record CorsRule(Optional<String> id, List<String> origins, List<String> m
 
     /** Returns the document for {@link #parse}. Throws InvalidRequest if it is too large. */
     public static XmlElement document(List<CorsRule> rules) {
-        XmlElement root = XmlElement.root(ROOT).addAll(rules.stream().map(CorsRule::toXml));
+        XmlElement root = S3Xml.root(ROOT).addAll(rules.stream().map(CorsRule::toXml));
         if (root.toXml().length() > MAX_BYTES) {
             throw S3Error.INVALID_REQUEST.because("The CORS rules of a bucket have at most " + MAX_BYTES + " bytes.");
         }

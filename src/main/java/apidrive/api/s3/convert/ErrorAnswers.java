@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;
-import apidrive.api.s3.format.XmlElement;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.xml.MalformedXml;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import com.google.common.base.Throwables;
@@ -27,6 +29,9 @@ public final class ErrorAnswers {
 
     public static Answer of(Exception thrown, HttpServletRequest request) {
         for (Throwable cause : Throwables.getCausalChain(thrown)) {
+            if (cause instanceof MalformedXml) {
+                return of(S3Error.MALFORMED_XML.because(cause.getMessage()), request);
+            }
             if (cause instanceof S3Failure failure) {
                 Answer answer = answer(failure.status(), failure.code(), failure.getMessage(), failure.elements());
                 failure.headers().forEach(answer::with);

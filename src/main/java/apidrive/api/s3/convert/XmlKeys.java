@@ -4,8 +4,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Optional;
 
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.FileUrl;
 
 /**

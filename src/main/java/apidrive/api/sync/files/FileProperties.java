@@ -11,8 +11,8 @@ import java.util.function.Function;
 
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.EntityTags;
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.sync.UserRoutes;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.FileVersion;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.log.FolderTotal;

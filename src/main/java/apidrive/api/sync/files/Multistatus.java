@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.api.dav.Xml;
-import apidrive.api.s3.format.XmlElement;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import com.github.benmanes.caffeine.cache.Cache;

@@ -3,7 +3,7 @@ package apidrive.api.sync.files;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.api.s3.format.XmlElement;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.sync.TreeEntry;
 
 /** Computes some properties of files and folders. Thread-safe. */

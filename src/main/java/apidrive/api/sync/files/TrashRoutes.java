@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.api.dav.DavUrls;
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Trash;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.api.s3.format.XmlElement;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.Answer;
 import apidrive.http.RequestPath;
 import jakarta.servlet.http.HttpServletRequest;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.api.s3.format.XmlElement;
 import apidrive.api.sync.files.PropertySource;
 import apidrive.api.sync.files.TreeRequest;
 import apidrive.common.sql.Database;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Rights;
 import apidrive.directory.sync.ShareTypes;

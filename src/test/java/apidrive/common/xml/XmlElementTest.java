@@ -1,4 +1,4 @@
-package apidrive.api.s3.format;
+package apidrive.common.xml;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,7 +26,7 @@ class XmlElementTest {
     void reads_what_it_has_written() {
         String text = "<&>\"'\r\n]]>😀";
 
-        assertThat(parse(XmlElement.root("a").add("k", text + "\1").toXml()).text("k")).contains(text + "\uFFFD");
+        assertThat(parse(XmlElement.of("a").add("k", text + "\1").toXml()).text("k")).contains(text + "\uFFFD");
     }
 
     @Test
@@ -37,16 +37,17 @@ class XmlElementTest {
         assertThat(List.of("", "<a>", "<a/><a/>", "<b/>", "<!DOCTYPE a><a/>", "<a>&b;</a>", "<a" + namespaces + "/>",
                 "<a>".repeat(17) + "</a>".repeat(17), "<a>" + "<b/>".repeat(100_000) + "</a>", "<!DOCTYPE a [\1]><a/>",
                 "<a>" + ("<b><![CDATA[" + "&".repeat(1_000) + "]]></b>").repeat(1_000) + "</a>"))
-                .allSatisfy(xml -> assertThatThrownBy(() -> parse(xml)).isInstanceOf(S3Failure.class));
-        assertThatThrownBy(() -> XmlElement.parse("<a>ä</a>".getBytes(ISO_8859_1), "a")).isInstanceOf(S3Failure.class);
+                .allSatisfy(xml -> assertThatThrownBy(() -> parse(xml)).isInstanceOf(MalformedXml.class));
+        assertThatThrownBy(() -> XmlElement.parse("<a>ä</a>".getBytes(ISO_8859_1), "a"))
+                .isInstanceOf(MalformedXml.class);
     }
 
     @Test
     void refuses_repeated_and_unknown_children() {
         XmlElement root = parse("<a><b/><b/></a>");
 
-        assertThatThrownBy(() -> root.text("b")).isInstanceOf(S3Failure.class);
-        assertThatThrownBy(() -> root.requireOnly("c")).isInstanceOf(S3Failure.class);
+        assertThatThrownBy(() -> root.text("b")).isInstanceOf(MalformedXml.class);
+        assertThatThrownBy(() -> root.requireOnly("c")).isInstanceOf(MalformedXml.class);
     }
 
     private static XmlElement parse(String xml) {

@@ -1,4 +1,4 @@
-package apidrive.api.s3.format;
+package apidrive.common.xml;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static javax.xml.stream.XMLStreamConstants.END_ELEMENT;
@@ -25,18 +25,17 @@ import javax.xml.stream.XMLStreamReader;
 import com.google.common.base.CharMatcher;
 
 /**
- * An element of an S3 document, which has either a text or children. Namespaces and attributes are not read. Methods
- * that read throw MalformedXML. Not thread-safe.
+ * An element of an XML document, which has either a text or children. Namespaces and attributes are not read. Methods
+ * that read throw {@link MalformedXml}. Not thread-safe.
  */
 public final class XmlElement {
     public static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-    public static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
     public static final String MEDIA_TYPE = "application/xml";
 
     /** Some clients need exactly three decimals. */
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
-    private static final int MAX_ELEMENTS = 100_000;  // the longest document lists 10,000 parts
+    private static final int MAX_ELEMENTS = 100_000;  // S3's longest document lists 10,000 parts
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_DEPTH = 16;
     /** An answer can repeat the texts of a request, so they count with the length that they have when written. */
@@ -58,22 +57,17 @@ public final class XmlElement {
         return new XmlElement(name);
     }
 
-    /** Returns a new, empty element in S3's namespace. */
-    public static XmlElement root(String name) {
-        return of(name).withAttribute("xmlns", NAMESPACE);
-    }
-
     /** Reads a document in UTF-8 whose root has this name. A DTD is an error. */
     public static XmlElement parse(byte[] document, String rootName) {
         try {
             String xml = UTF_8.newDecoder().decode(ByteBuffer.wrap(document)).toString();
             XmlElement root = read(reader(xml.startsWith("\uFEFF") ? xml.substring(1) : xml));
             if (!root.name.equals(rootName)) {
-                throw S3Error.MALFORMED_XML.because("The root of the document must be " + rootName + ".");
+                throw new MalformedXml("The root of the document must be " + rootName + ".");
             }
             return root;
         } catch (XMLStreamException | CharacterCodingException e) {
-            throw S3Error.MALFORMED_XML.because("The body must be a well-formed " + rootName + " document in UTF-8.");
+            throw new MalformedXml("The body must be a well-formed " + rootName + " document in UTF-8.");
         }
     }
 
@@ -99,14 +93,14 @@ public final class XmlElement {
     public Optional<XmlElement> child(String childName) {
         List<XmlElement> found = children(childName);
         if (found.size() > 1) {
-            throw S3Error.MALFORMED_XML.because(name + " has more than one " + childName + ".");
+            throw new MalformedXml(name + " has more than one " + childName + ".");
         }
         return found.stream().findFirst();
     }
 
     /** Returns the child with this name. Throws unless there is exactly one. */
     public XmlElement requireChild(String childName) {
-        return child(childName).orElseThrow(() -> S3Error.MALFORMED_XML.because(name + " needs " + childName + "."));
+        return child(childName).orElseThrow(() -> new MalformedXml(name + " needs " + childName + "."));
     }
 
     /** Returns the text of the child with this name. Throws if there are several. */
@@ -118,7 +112,7 @@ public final class XmlElement {
     public XmlElement requireOnly(String... childNames) {
         for (XmlElement child : children) {
             if (!List.of(childNames).contains(child.name)) {
-                throw S3Error.MALFORMED_XML.because(name + " cannot have " + child.name + " here.");
+                throw new MalformedXml(name + " cannot have " + child.name + " here.");
             }
         }
         return this;
@@ -215,7 +209,7 @@ public final class XmlElement {
         for (xml.nextTag(); xml.hasNext(); xml.next()) {
             if (xml.getEventType() == START_ELEMENT) {
                 if (++count > MAX_ELEMENTS) {
-                    throw S3Error.MALFORMED_XML.because("A document has at most " + MAX_ELEMENTS + " elements.");
+                    throw new MalformedXml("A document has at most " + MAX_ELEMENTS + " elements.");
                 }
                 XmlElement child = of(xml.getLocalName().substring(xml.getLocalName().indexOf(':') + 1));
                 open.element().add(child);
@@ -228,7 +222,7 @@ public final class XmlElement {
                 String more = xml.getText();
                 textLength += more.length() + ESCAPE_LENGTH * ESCAPED.countIn(more);
                 if (textLength > MAX_TEXT_LENGTH) {
-                    throw S3Error.MALFORMED_XML.because("The texts of the document are too long.");
+                    throw new MalformedXml("The texts of the document are too long.");
                 }
                 text.append(more);
             }
