@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,8 +16,6 @@ import apidrive.api.dav.Xml;
 import apidrive.common.xml.XmlElement;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.common.xml.XmlEscapers;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
@@ -44,11 +41,6 @@ public final class Multistatus {
     private static final List<Name> USUAL = Stream.of("d:resourcetype", "d:getlastmodified", "d:getetag",
                     "d:getcontentlength", "d:getcontenttype", "oc:id", "oc:fileid", "oc:permissions", "oc:size")
             .map(name -> new Name(name, true, "")).toList();
-
-    private static final int MAX_CACHED_BYTES = 4_096;
-    /** Each version of an app sends the same few bodies, so most requests need no parser. */
-    private static final Cache<ByteBuffer, Multistatus> BY_BODY =
-            Caffeine.newBuilder().maximumSize(64).executor(Runnable::run).build();
 
     /** Receives the text of each {@link #response}. */
     @FunctionalInterface
@@ -91,12 +83,7 @@ public final class Multistatus {
 
     /** Reads the body of a PROPFIND. Throws MALFORMED and TOO_LARGE. */
     public static Multistatus ofPropfind(HttpServletRequest http) throws IOException {
-        byte[] body = Xml.body(http);
-        return body.length > MAX_CACHED_BYTES ? parse(body) : BY_BODY.get(ByteBuffer.wrap(body), any -> parse(body));
-    }
-
-    private static Multistatus parse(byte[] propfind) {
-        return new Multistatus(new Xml().read(propfind, "DAV:", "propfind").flatMap(body -> Xml.child(body, "prop")));
+        return new Multistatus(new Xml().read(http, "propfind").flatMap(body -> Xml.child(body, "prop")));
     }
 
     /** Whether a PROPFIND also asks for what a folder contains. No app asks for more than one level. */
