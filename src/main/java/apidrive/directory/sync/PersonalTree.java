@@ -10,9 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
@@ -25,7 +22,6 @@ import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import com.google.common.base.Suppliers;
 
 /**
  * The one tree that a sync app shows to a person: their own space, with a folder at its top for each group, and a file
@@ -35,25 +31,16 @@ import com.google.common.base.Suppliers;
  * <p>For one request; not thread-safe. Methods throw MALFORMED for an invalid path.
  */
 public final class PersonalTree {
-    /** The name of a folder whose own would break a sync, as beside a file of that name, which S3 allows. */
-    private static final Pattern ALIAS = Pattern.compile("(.+) \\(folder (\\d{1,18})\\)", Pattern.DOTALL);
-
     /** Receives the entries of a listing. */
     @FunctionalInterface
     public interface Visitor {
         void visit(TreeEntry entry) throws IOException;
     }
 
-    /** Where a path of the tree leads. */
-    private record Place(FilePath path, Mount.Kind kind, boolean isFixed) {
-    }
-
     private final Database database;
     private final Resources resources;
     private final Caller caller;
-    private final FilePath top;
-    private final boolean hasMounts;
-    private Mounts mounts;  // null until it is needed
+    private final TreeLayout layout;
     private String fingerprint;  // null until it is needed
 
     /** {@code caller} has an account. An administrator gets only the rights of a person. */
@@ -61,8 +48,7 @@ public final class PersonalTree {
         this.database = database;
         this.resources = new Resources(database);
         this.caller = caller.withoutAdministration();
-        this.top = caller.limit().path().orElse(FilePath.parse(caller.name(), ""));
-        this.hasMounts = caller.limit().folder().isEmpty();
+        this.layout = new TreeLayout(database, this.caller);
     }
 
     public Caller caller() {
@@ -71,12 +57,12 @@ public final class PersonalTree {
 
     /** Returns the path on the drive, which need not exist. */
     public FilePath resolve(String path) {
-        return place(path).path();
+        return layout.place(path).path();
     }
 
     /** Whether the path {@linkplain TreeEntry#isFixed is fixed}. */
     public boolean isFixed(String path) {
-        return place(path).isFixed();
+        return layout.place(path).isFixed();
     }
 
     /**
@@ -84,10 +70,10 @@ public final class PersonalTree {
      * FILE_NOT_FOUND.
      */
     public TreeEntry get(String path) {
-        if (path.isEmpty() && hasMounts) {
+        if (layout.isWholeTree(path)) {
             return new TreeEntry("", wholeTree(), Mount.Kind.OWN, true);
         }
-        Place place = place(path);
+        TreeLayout.Place place = layout.place(path);
         Resource resource = resources.findWithTotal(place.path(), caller)
                 .or(() -> place.path().isFolder() ? Optional.empty()
                         : resources.findWithTotal(place.path().asFolder(), caller))
@@ -114,25 +100,12 @@ public final class PersonalTree {
 
     /** Returns the path in the tree for a path on the drive; empty if it is outside the tree. Checks no rights. */
     public Optional<String> pathOf(FilePath path) {
-        if (top.contains(path)) {
-            return hasMounts && mounts().own().isEncrypted() ? Optional.empty() : Optional.of(below(top, path));
-        }
-        Supplier<List<Long>> entries = Suppliers.memoize(() ->
-                database.autocommit(connection -> PathLookup.find(connection, path, caller).entries()));
-        for (Map.Entry<String, Mount> named : mountsByName().entrySet()) {
-            Mount mount = named.getValue();
-            int depth = !mount.space().equals(path.space()) ? -1
-                    : mount.isWholeSpace() ? 0 : entries.get().indexOf(mount.entry());
-            if (depth >= 0) {
-                return Optional.of(named.getKey() + (mount.isFolder() ? "/" : "") + below(path.first(depth), path));
-            }
-        }
-        return Optional.empty();
+        return layout.pathOf(path);
     }
 
     /** Returns the groups and shares of the tree, by their names at its top. */
     public Map<String, Mount> mountsByName() {
-        return hasMounts ? mounts().byName() : Map.of();
+        return layout.mountsByName();
     }
 
     /**
@@ -151,10 +124,10 @@ public final class PersonalTree {
      * DIRECTORY_UNAVAILABLE at the end if the directory was restored since the first call of {@link #dataFingerprint}.
      */
     public void forEachChild(TreeEntry folder, Visitor visitor) throws IOException {
-        boolean isWholeTree = folder.path().isEmpty() && hasMounts;
-        if (!isWholeTree || !mounts().own().isEncrypted()) {
+        boolean isWholeTree = layout.isWholeTree(folder.path());
+        if (!isWholeTree || !layout.mounts().own().isEncrypted()) {
             resources.forEachChild(folder.resource(), caller, child -> visitor.visit(
-                    new TreeEntry(folder.path() + keyOf(child), child, folder.kind(), false)));
+                    new TreeEntry(folder.path() + TreeLayout.keyOf(child), child, folder.kind(), false)));
         }
         if (isWholeTree) {
             forEachMount(visitor);
@@ -177,8 +150,8 @@ public final class PersonalTree {
 
     /** Returns where a search below a path of the tree begins. Throws FILE_NOT_FOUND and FORBIDDEN. */
     public List<TreeQuery.Top> tops(String path) {
-        if (path.isEmpty() && hasMounts) {
-            return Stream.concat(Stream.of(mounts().own()), mountsByName().values().stream())
+        if (layout.isWholeTree(path)) {
+            return Stream.concat(Stream.of(layout.mounts().own()), mountsByName().values().stream())
                     .filter(mount -> !mount.isEncrypted())
                     .map(mount -> new TreeQuery.Top(mount.space(), mount.entry())).toList();
         }
@@ -191,7 +164,7 @@ public final class PersonalTree {
 
     /** Returns the names of the own space and of the groups, except those that are encrypted. */
     public List<String> spaces() {
-        return Stream.concat(Stream.of(mounts().own()), mounts().byName().values().stream())
+        return Stream.concat(Stream.of(layout.mounts().own()), layout.mounts().byName().values().stream())
                 .filter(mount -> mount.kind() != Mount.Kind.SHARE && !mount.isEncrypted()).map(Mount::space).toList();
     }
 
@@ -218,61 +191,16 @@ public final class PersonalTree {
 
     /** Throws UNAUTHENTICATED if entries were left out because the caller's own access has ended. */
     private void requireAccess() {
-        mounts = new Mounts(database, caller);
+        layout.reload();
     }
 
     private Resource wholeTree() {
-        mounts = Mounts.current(database, caller);
+        Mounts mounts = layout.reloadWithCurrentTotals();
         Mount own = mounts.own();
         Rights rights = own.isEncrypted() ? new Rights(Set.of(Right.READ))
-                : caller.limit().within(top, List.of(own.entry()), Rights.ALL);
+                : caller.limit().within(layout.top(), List.of(own.entry()), Rights.ALL);
         FolderTotal total = mounts.total();
-        return new Resource(top, own.entry(), rights, own.createdAt(), Optional.empty(), Map.of(), List.of(),
+        return new Resource(layout.top(), own.entry(), rights, own.createdAt(), Optional.empty(), Map.of(), List.of(),
                 Optional.of(total), mounts.isCurrent(), false);
-    }
-
-    private Place place(String path) {
-        String[] firstAndRest = path.split("/", 2);
-        Mount mount = Mount.mayHaveName(firstAndRest[0]) ? mountsByName().get(firstAndRest[0]) : null;
-        if (mount == null) {
-            return new Place(descend(top, path), Mount.Kind.OWN, path.isEmpty());
-        }
-        FilePath space = FilePath.parse(mount.space(), "");
-        FilePath mounted = mount.isWholeSpace() ? space
-                : database.autocommit(connection -> PathLookup.pathOf(connection, space, mount.entry(), caller));
-        String rest = firstAndRest.length > 1 ? firstAndRest[1] : "";
-        if (!mount.isFolder() && !rest.isEmpty()) {
-            throw FILE_NOT_FOUND.because("'" + firstAndRest[0] + "' is not a folder");
-        }
-        return new Place(rest.isEmpty() ? mounted : descend(mounted, rest), mount.kind(), rest.isEmpty());
-    }
-
-    private FilePath descend(FilePath folder, String relative) {
-        FilePath path = folder;
-        for (String key : FilePath.parse(folder.space(), relative).keys()) {
-            Matcher alias = ALIAS.matcher(key.replace("/", ""));
-            String real = !alias.matches() ? key : alias.group(1).replaceFirst("^_(?=\\uFEFF)", "") + "/";
-            boolean isAlias = alias.matches() && resources.find(path.child(real), caller)
-                    .filter(found -> found.id() == Long.parseLong(alias.group(2))).isPresent();
-            path = path.child(isAlias ? real : key);
-        }
-        return path;
-    }
-
-    private Mounts mounts() {
-        if (mounts == null) {
-            mounts = new Mounts(database, caller);
-        }
-        return mounts;
-    }
-
-    private static String keyOf(Resource child) {
-        String name = Mount.withSafeStart(child.path().name());
-        boolean needsAlias = child.isBesideFile() || child.path().isFolder() && !name.equals(child.path().name());
-        return needsAlias ? name + " (folder " + child.id() + ")/" : child.path().key();
-    }
-
-    private static String below(FilePath folder, FilePath path) {
-        return path.toString().substring(folder.toString().length());
     }
 }
