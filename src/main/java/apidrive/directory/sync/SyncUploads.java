@@ -3,29 +3,23 @@ package apidrive.directory.sync;
 import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
-import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
 import apidrive.directory.Action;
-import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
@@ -35,14 +29,12 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
-import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
 import apidrive.directory.move.SharedContents;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.MultipartRows;
 import apidrive.directory.s3.Multiparts;
-import apidrive.directory.s3.ObjectKey;
 import apidrive.directory.s3.PartRows;
 
 /**
@@ -51,33 +43,6 @@ import apidrive.directory.s3.PartRows;
  * also if the caller may no longer write the file. Thread-safe.
  */
 public record SyncUploads(Directory directory, Database database) {
-    /** A number, or a range of bytes as rclone writes it. */
-    private static final Pattern PART_NAME = Pattern.compile("\\d{1,18}(-\\d{1,18})?");
-    private static final Comparator<String> PART_ORDER = Comparator
-            .<String>comparingLong(name -> Long.parseLong(name.split("-")[0])).thenComparing(Function.identity());
-    private static final Multipart.Settings NO_SETTINGS =
-            new Multipart.Settings(Label.NONE, Map.of(), Map.of(), Optional.empty(), false);
-
-    private static final String SPACE = """
-            SELECT space FROM directory.multipart_upload WHERE upload = ? AND bucket = '' AND ends_at > ?
-             ORDER BY created_at DESC LIMIT 1""";
-    private static final String LOCK =
-            "SELECT FROM directory.multipart_upload WHERE space = ? AND upload = ? FOR UPDATE";
-    private static final String NAMES =
-            "SELECT part_name, number, size FROM directory.part WHERE space = ? AND upload = ?";
-    /** The number of the part with a name, or else a free one. */
-    private static final String NUMBER = """
-            SELECT COALESCE(min(number) FILTER (WHERE part_name = ?), max(number) + 1, 1) FROM directory.part
-             WHERE space = ? AND upload = ?""";
-    private static final String SET_NAME = "UPDATE directory.part SET part_name = ? WHERE space = ? AND pin = ?";
-    private static final String MOVE_PARTS = """
-            WITH moved AS (UPDATE directory.part SET space = ? WHERE space = ? AND upload = ? RETURNING size)
-            SELECT count(*), COALESCE(sum(size), 0) FROM moved""";
-
-    /** A part as an app sees it. */
-    public record NamedPart(String name, int number, long size) {
-    }
-
     /**
      * Starts an upload; returns false if it exists. Its parts count against the space of the first of {@code files}
      * that has room for {@code length} bytes. Throws FORBIDDEN and QUOTA_EXCEEDED.
@@ -88,8 +53,8 @@ public record SyncUploads(Directory directory, Database database) {
         if (database.inSnapshot(connection -> find(connection, id, caller)).isPresent()) {
             return false;
         }
-        directory.run(Action.UPLOAD, top(file.space()), caller, change ->
-                insert(change, id, file, requireWritable(change.connection(), file, caller).found().space()));
+        directory.run(Action.UPLOAD, top(file.space()), caller, change -> SyncUploadRows.insert(change, id, file,
+                requireWritable(change.connection(), file, caller).found().space()));
         return true;
     }
 
@@ -101,7 +66,7 @@ public record SyncUploads(Directory directory, Database database) {
 
     /** Returns the parts in the order in which they are joined. */
     public List<NamedPart> list(Multipart upload) {
-        return database.autocommit(connection -> list(connection, upload));
+        return database.autocommit(connection -> SyncUploadRows.list(connection, upload));
     }
 
     /** Returns the upload with its parts in the order in which they are joined, numbered from 1. */
@@ -109,7 +74,7 @@ public record SyncUploads(Directory directory, Database database) {
         return database.inSnapshot(connection -> {
             Map<Integer, Multipart.Part> byNumber = PartRows.ofUpload(connection, upload, 0, Multipart.MAX_PARTS)
                     .stream().collect(Collectors.toMap(Multipart.Part::number, Function.identity()));
-            List<NamedPart> named = list(connection, upload);
+            List<NamedPart> named = SyncUploadRows.list(connection, upload);
             return new Multiparts.WithParts(upload, IntStream.range(0, named.size())
                     .mapToObj(index -> byNumber.get(named.get(index).number()).withNumber(index + 1)).toList());
         });
@@ -119,7 +84,7 @@ public record SyncUploads(Directory directory, Database database) {
     public long room(Multipart upload, String part, Caller caller) {
         return database.inSnapshot(connection -> {
             long room = Spaces.roomFor(connection, requireWritable(connection, file(upload), caller));
-            int number = number(connection, upload, part);
+            int number = SyncUploadRows.number(connection, upload, part);
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
         });
     }
@@ -130,9 +95,10 @@ public record SyncUploads(Directory directory, Database database) {
             Connection connection = change.connection();
             requireWritable(connection, file(upload), caller);
             MultipartRows.lock(change, upload.space(), upload.id());
-            Multipart.Part part = Multipart.Part.of(number(connection, upload, name), bytes, Map.of(), change.now());
+            int number = SyncUploadRows.number(connection, upload, name);
+            Multipart.Part part = Multipart.Part.of(number, bytes, Map.of(), change.now());
             PartRows.put(change, upload, part);
-            Sql.run(connection, SET_NAME, name, upload.space(), part.pin());
+            SyncUploadRows.setName(connection, upload, part, name);
             return part;
         });
     }
@@ -141,7 +107,7 @@ public record SyncUploads(Directory directory, Database database) {
     public void deletePart(Multipart upload, String name, Caller caller) {
         directory.run(Action.UPLOAD, top(upload.key().space()), caller, change -> {
             MultipartRows.lock(change, upload.space(), upload.id());
-            PartRows.delete(change, upload, number(change.connection(), upload, name));
+            PartRows.delete(change, upload, SyncUploadRows.number(change.connection(), upload, name));
         });
     }
 
@@ -149,7 +115,7 @@ public record SyncUploads(Directory directory, Database database) {
     public void abort(Multipart upload, Caller caller) {
         directory.run(Action.UPLOAD, top(upload.key().space()), caller, change -> {
             MultipartRows.lock(change, upload.space(), upload.id());
-            delete(change, upload.space(), upload.id());
+            SyncUploadRows.delete(change, upload.space(), upload.id());
         });
     }
 
@@ -162,13 +128,9 @@ public record SyncUploads(Directory directory, Database database) {
             Connection connection = target.connection();
             int space = requireWritable(connection, file, caller).found().space();
             MultipartRows.lock(source, upload.space(), upload.id());
-            insert(target, upload.id(), file, space);
-            Sql.each(connection, MOVE_PARTS, row -> {
-                target.rows().add(row.getInt(1));
-                target.addParts(row.getLong(2));
-                source.addParts(-row.getLong(2));
-            }, space, upload.space(), upload.id());
-            delete(source, upload.space(), upload.id());
+            SyncUploadRows.insert(target, upload.id(), file, space);
+            SyncUploadRows.moveParts(source, target, upload, space);
+            SyncUploadRows.delete(source, upload.space(), upload.id());
             SharedContents.noteCopies(connection, upload.space(), space);
         });
         return database.inSnapshot(connection -> find(connection, upload.id(), caller))
@@ -193,40 +155,20 @@ public record SyncUploads(Directory directory, Database database) {
             change.rows().addRewrittenRows(stored.size());
             WrittenVersion written = Directory.put(change, file, condition, list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
-            delete(change, upload.space(), upload.id());
+            SyncUploadRows.delete(change, upload.space(), upload.id());
             return written;
         });
     }
 
-    private static List<NamedPart> list(Connection connection, Multipart upload) throws SQLException {
-        return Sql.rows(connection, NAMES, row -> new NamedPart(row.getString(1), row.getInt(2), row.getLong(3)),
-                upload.space(), upload.id()).stream().sorted(Comparator.comparing(NamedPart::name, PART_ORDER))
-                .toList();
-    }
-
     private Optional<Multipart> find(Connection connection, UUID id, Caller caller) throws SQLException {
         Instant now = directory.now();
-        Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), id, now);
+        Optional<Integer> space = SyncUploadRows.spaceOf(connection, id, now);
         if (space.isEmpty()) {
             return Optional.empty();
         }
         Multipart upload = MultipartRows.get(connection, space.get(), id, caller, now);
         Found file = PathLookup.find(connection, file(upload), caller);
         return Optional.of(upload).filter(any -> file.rights().has(file.rightToWrite()));
-    }
-
-    /** Replaces an upload with this id that has expired, or whose file can no longer be written. */
-    private static void insert(Change change, UUID id, FilePath file, int space) throws SQLException {
-        Sql.rows(change.connection(), LOCK, row -> row, space, id);
-        delete(change, space, id);
-        MultipartRows.requireFewEnough(change.connection(), space,
-                History.isOwner(change.connection(), file.space(), change.caller()));
-        MultipartRows.insert(change, new Multipart(space, id, new ObjectKey(file.space(), "", file.toString()),
-                change.now(), NO_SETTINGS, Optional.empty()));
-    }
-
-    private static void delete(Change change, int space, UUID id) throws SQLException {
-        change.addParts(-MultipartRows.delete(change.connection(), space, id, change.releaseAt()));
     }
 
     private static FilePath firstWithRoom(Connection connection, List<FilePath> files, long length, Caller caller)
@@ -246,18 +188,6 @@ public record SyncUploads(Directory directory, Database database) {
         PathState state = PathState.find(connection, file, caller);
         state.found().require(state.found().rightToWrite());
         return state;
-    }
-
-    private static int number(Connection connection, Multipart upload, String name) throws SQLException {
-        if (!PART_NAME.matcher(name).matches()) {
-            throw MALFORMED.because("the name of a part is a number, or a range of bytes such as 0-999");
-        }
-        int number = Sql.first(connection, NUMBER, row -> row.getInt(1), name, upload.space(), upload.id())
-                .orElseThrow();
-        if (number > Multipart.MAX_PARTS) {
-            throw TOO_LARGE.because("an upload has at most " + Multipart.MAX_PARTS + " parts; use larger ones");
-        }
-        return number;
     }
 
     private static UUID id(String name, Caller caller) {

@@ -32,6 +32,7 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.sync.Mount;
+import apidrive.directory.sync.NamedPart;
 import apidrive.directory.sync.PersonalTree;
 import apidrive.directory.sync.SyncUploads;
 import apidrive.drive.upload.Destination;
@@ -132,13 +133,13 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
     private Answer list(TreeRequest request, String name) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         Multipart upload = uploads.get(name, request.tree().caller());
-        List<SyncUploads.NamedPart> parts =
+        List<NamedPart> parts =
                 Multistatus.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
         String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
                 + FileUrl.encoded(name) + "/";
         return Multistatus.answer(request.http(), output -> {
             output.add(wanted.folder(href));
-            for (SyncUploads.NamedPart part : parts) {
+            for (NamedPart part : parts) {
                 Map<String, Object> values = Map.of("d:resourcetype", "", "d:getcontentlength", part.size());
                 output.add(wanted.response(href + part.name(), key -> Optional.ofNullable(values.get(key))));
             }
