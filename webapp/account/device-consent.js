@@ -50,7 +50,7 @@ function warning({ IsSameClient }) {
   return el('p', { class: 'notice' },
     el('b', {}, IsSameClient ? 'Did you start this in your app?'
       : 'This device has another IP address than your browser.'),
-    'If somebody sent you this link, cancel: connecting would give them your files.');
+    'If this link came in a message, cancel: connecting would give its sender your files.');
 }
 
 function outcome(title, text) {

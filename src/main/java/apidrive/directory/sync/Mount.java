@@ -32,11 +32,11 @@ public record Mount(Kind kind, String space, long entry, String key, boolean isW
     }
 
     /**
-     * Returns a name for the top of a tree, such as {@code team (group)} or {@code Plan (from ada).odt}. The mark is
-     * always there. So an ordinary own folder never has this name before or after, which would send the files that an
-     * app has not uploaded yet to other people; and nobody can share a folder with the name that a phone uploads to.
+     * Returns a name for the top of a tree, such as {@code team (group)} or {@code Plan (from ada).odt}. The name
+     * always has its mark in brackets, for two reasons. An own folder cannot turn into a mount of the same name, to
+     * which an app would upload its waiting files. And a share cannot take the name of a phone's upload folder.
      *
-     * @param attempt 0, or the number of the names that were taken
+     * @param attempt 0 at first, and one more for each name that is already in use
      */
     String name(int attempt) {
         String mark = (kind == Kind.GROUP ? OF_GROUP : OF_SHARE + space) + (" " + entry).repeat(attempt) + ")";

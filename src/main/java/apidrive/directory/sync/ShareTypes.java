@@ -13,8 +13,9 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.dav.Resource;
 
 /**
- * Finds with whom the entries of a listing are shared, with one statement for an entry and the next ones in its
- * folder. For one request; not thread-safe.
+ * Finds out how the entries of a listing are shared: by link, with a person or with a group. One statement reads an
+ * entry and those that follow it in its folder, so a listing needs few statements. For one request; not
+ * thread-safe.
  */
 public final class ShareTypes {
     private static final int READ_AHEAD = 200;
@@ -48,7 +49,7 @@ public final class ShareTypes {
         this.database = database;
     }
 
-    /** Returns the types of the shares in force of this file or folder itself. Checks no rights. */
+    /** Returns the types of the entry's active shares, without those of folders above it. Checks no rights. */
     public Set<ShareType> of(Resource resource) {
         if (!byEntry.containsKey(resource.id())) {
             database.autocommit(connection -> {
