@@ -293,8 +293,8 @@ class TreeRoutesTest extends TwoPeople {
     }
 
     private static void encrypt(String space) {
-        node.directory().execute(
-                "UPDATE directory.space SET key_id = uuid_send(account) WHERE name = '" + space + "'");
+        new Database(node.directory().superuser())
+                .update("UPDATE directory.space SET key_id = uuid_send(account) WHERE name = ?", space);
     }
 
     /** Writes through the native API, which also takes the names that a sync app could not send. */

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
@@ -228,7 +229,8 @@ class LoginTest {
     }
 
     private static long rowsWith(String text) {
-        return node.directory().number(
-                "SELECT count(*) FROM directory.credential WHERE strpos(credential::text, '" + text + "') > 0");
+        return new Database(node.directory().superuser()).first(
+                "SELECT count(*) FROM directory.credential WHERE strpos(credential::text, ?) > 0",
+                row -> row.getLong(1), text).orElseThrow();
     }
 }
