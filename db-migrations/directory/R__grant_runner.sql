@@ -18,6 +18,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.account, directory.membership,
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.provider, directory.provider_link, directory.provider_group TO
       "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ldap_run TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.second_factor, directory.mail_status TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows() TO "${runner}";
 

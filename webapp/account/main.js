@@ -7,7 +7,9 @@ import { router, errorCard, reviewNotice } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
 import { consentForm } from './consent.js';
 import { deviceConsent } from './device-consent.js';
+import { forgottenPasswordForm } from './email.js';
 import { restorePlace } from './provider-trip.js';
+import { requiredFactor } from './second-factor.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
 import { devices } from './views/devices.js';
@@ -18,7 +20,7 @@ import { webhooks } from './views/webhooks.js';
 
 const VIEWS = new Map(Object.entries({ storage, devices, apps, webhooks, security, review }));
 // The only allowed redirect targets after a sign-in.
-const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|index\.php\/f\/\d+)?$/i;
+const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|admin\/|index\.php\/f\/\d+)?$/i;
 const byId = (id) => document.getElementById(id);
 
 const show = router(async () => {
@@ -30,12 +32,18 @@ const show = router(async () => {
     throw new DriveUnavailable(); // a form could not work
   }
   byId('side').hidden = !isSignedIn || ['authorize', 'connect', 'provider-failed'].includes(wanted);
-  byId('sign-out').hidden = !isSignedIn;
+  byId('sign-out').hidden = !isSignedIn && !session.NeedsSecondFactor;
   if (isPasswordLink) {
     return passwordLinkForm(wanted, startOver);
   }
   if (wanted === 'provider-failed') {
     return providerFailure(rest[0], isSignedIn);
+  }
+  if (session.NeedsSecondFactor) {
+    return requiredFactor(show);
+  }
+  if (!isSignedIn && wanted === 'forgot' && session.SendsMail) {
+    return forgottenPasswordForm();
   }
   if (!isSignedIn) {
     return wanted === 'register' && session.Registration ? registrationForm(startOver)

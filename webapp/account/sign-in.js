@@ -1,8 +1,10 @@
 // The forms that start a session. Each calls `done` when the browser is signed in.
 
 import { el } from '../shared/dom.js';
-import { VERBATIM, field, form, nameField, newPasswordField, submit } from '../shared/forms.js';
-import { drive, withMessages, send } from '../shared/http.js';
+import {
+  VERBATIM, codeField, emailField, field, form, nameField, newPasswordField, option, submit,
+} from '../shared/forms.js';
+import { CodeNeeded, drive, withMessages, send } from '../shared/http.js';
 import { pageCard } from '../shared/parts.js';
 import { signIn, startSession } from '../shared/session.js';
 import { rememberPlace, returnAddress } from './provider-trip.js';
@@ -13,12 +15,26 @@ export async function signInForm(session, done, isForDevice) {
   const providers = await send('GET', drive('storage/providers'));
   return pageCard('Sign in', isForDevice ? 'An app asks for access to your files. Sign in, then decide.'
     : 'Keep files private, and share them with people or by link.',
-    form([
-      field('Name', { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
-      field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),
-    ], [submit('Sign in')], ({ name, password }) => signIn(name, password).then(done)),
+    passwordForm(done),
     providers.length > 0 && providerLinks(providers),
     el('p', { class: 'note' }, help(session)));
+}
+
+/** The field for the code appears when the server asks for it. */
+function passwordForm(done) {
+  const stay = option('Stay signed in', { type: 'checkbox', name: 'stay' }, 'For 30 days. Not on a shared computer.');
+  const askForCode = () => {
+    const label = codeField();
+    stay.before(label);
+    label.control.focus();
+  };
+  return form([
+    field('Name or e-mail address', { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
+    field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),
+    stay,
+  ], [submit('Sign in')], (values) => signIn(values.name, values.password, values.code, 'stay' in values)
+    .then(done, (failure) =>
+      (failure instanceof CodeNeeded && !('code' in values) ? askForCode() : Promise.reject(failure))));
 }
 
 /** After a provider has been asked, the browser comes back to this address. */
@@ -38,6 +54,7 @@ export function providerFailure(reason, isSignedIn) {
     malformed: `The attempt took too long, or began in another browser.${isSignedIn ? ''
       : ' If you already have an account with this e-mail address, sign in with your password first.'}`,
     unauthenticated: 'Sign in at this address first, then connect the account.',
+    second_factor: 'This account needs a second factor, so a cloud account cannot sign in. Use your password.',
     not_found: 'This provider or space is not available.',
     store_check_failed: 'A test file could not be stored in the cloud account. Is it full?',
     store_unavailable: 'The provider did not answer, or did not grant all the access that is needed.',
@@ -52,6 +69,11 @@ function help(session) {
     return ['You administer this server without an account. ',
       el('a', { href: '../admin/#people' }, 'Create one under People'), '.'];
   }
+  if (session.SendsMail) {
+    return [el('a', { href: '#forgot' }, 'Forgot your password?'), ' ', ...(session.Registration
+      ? ['New here? ', el('a', { href: '#register' }, 'Create an account'), '.']
+      : ['No account yet? Ask your administrator.'])];
+  }
   return session.Registration
     ? ['New here? ', el('a', { href: '#register' }, 'Create an account'),
       '. If you forgot your password, ask your administrator for a link.']
@@ -59,14 +81,15 @@ function help(session) {
 }
 
 export function registrationForm(done) {
-  const register = ({ name, displayName, password }) =>
-    startSession('registration', { Name: name, DisplayName: displayName.trim() || undefined, Password: password })
-      .catch(withMessages({ 409: 'This name is taken. Choose another one.' })).then(done);
+  const register = ({ name, displayName, email, password }) => startSession('registration',
+    { Name: name, DisplayName: displayName.trim() || undefined, Email: email || undefined, Password: password })
+    .catch(withMessages({ 409: !email && 'This name is taken. Choose another one.' })).then(done);
   return pageCard('Create an account', 'You get a private space for your files.',
     form([
       field('Full name (optional)', { name: 'displayName', autocomplete: 'name' }),
       nameField('Name for signing in', { autocomplete: 'username' }),
       newPasswordField('Password'),
+      emailField('E-mail address (optional)', { autocomplete: 'email' }),
     ], [submit('Create account')], register),
     el('p', { class: 'note' }, 'Have an account already? ', el('a', { href: '#' }, 'Sign in'), '.'));
 }
@@ -90,7 +113,9 @@ export async function passwordLinkForm(token, done) {
   return pageCard(title, text, form([
     field('Name for signing in', { readonly: true, value: link.Name, autocomplete: 'username' }),
     newPasswordField('Password'),
+    link.NeedsCode && codeField('Or one of your recovery codes. If you have neither, ask your administrator.'),
+    link.RemovesSecondFactor && el('p', {}, 'Your second factor is removed. You can then set it up again.'),
   ], [submit('Save and sign in')],
-    ({ password }) => startSession('password-link', { Token: token, Password: password })
+    ({ password, code }) => startSession('password-link', { Token: token, Password: password, Code: code })
     .catch(withMessages({ 401: `This link has ended. ${ASK_AGAIN}` })).then(done)));
 }

@@ -1,6 +1,7 @@
 // Signs in, and shows one view at a time. The URL fragment names the view, then the item to show: #files/public/
 
-import { DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
+import { CodeNeeded, DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
+import { sentence } from '../shared/format.js';
 import { missingDirectory, signIn } from '../shared/session.js';
 import * as api from './api.js';
 import { isStorageServer, lacksDirectory, needsDirectory, showSignInForms } from './directory.js';
@@ -12,7 +13,7 @@ import { diagnostics } from './views/diagnostics.js';
 import { files } from './views/files.js';
 import { overview } from './views/overview.js';
 import { people } from './views/people.js';
-import { createOwnAccount } from './views/people/dialogs.js';
+import { createOwnAccount } from './views/people/invite.js';
 import { servers } from './views/servers.js';
 import { settings } from './views/settings.js';
 import { shares } from './views/shares.js';
@@ -39,8 +40,20 @@ byId('sign-in-form').addEventListener('submit', async (event) => {
 });
 byId('password-form').addEventListener('submit', async (event) => {
   event.preventDefault();
-  await openSession(() => signIn(byId('account').value, byId('password').value));
-  byId('password').value = '';
+  const code = byId('code').value;
+  const signedIn = signIn(byId('account').value, byId('password').value, code);
+  const outcome = await signedIn.catch((failure) => failure);
+  byId('code').value = '';
+  byId('code-label').hidden = !(outcome instanceof CodeNeeded);
+  if (outcome instanceof CodeNeeded) {
+    byId('sign-in-error').textContent = code && sentence(outcome.message);
+    byId('code').focus();
+  } else if (outcome.NeedsSecondFactor) {
+    location.assign('../account/#back/admin/');
+  } else {
+    byId('password').value = '';
+    await openSession(() => signedIn);
+  }
 });
 byId('create-account').addEventListener('click', () => attempt(createOwnAccount));
 byId('sign-out').addEventListener('click', async () => {

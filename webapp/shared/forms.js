@@ -7,6 +7,8 @@ import { sentence } from './format.js';
 
 const DAY = 86_400_000; // ms
 const ENDS = [['', 'Never'], [1, 'In a day'], [7, 'In a week'], [30, 'In 30 days'], [365, 'In a year']];
+const NAME_RULE = 'Use only the letters a to z, digits, dots, hyphens and underscores, without spaces. '
+  + 'Begin with a letter or a digit.';
 
 /** Attributes of a field whose text the browser must not correct or complete. */
 export const VERBATIM = { autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' };
@@ -15,18 +17,37 @@ export function field(label, attributes, hint) {
   return el('label', { class: 'labelled' }, label, el('input', attributes), hint && el('small', {}, hint));
 }
 
-/** The field `name` for the name of a new account or group. */
+/** The field `name` for the name of a new account or group. Capital letters become small ones as they are typed. */
 export function nameField(label, attributes = {}) {
+  const input = ({ target }) => {
+    const { value, selectionStart, selectionEnd } = target;
+    if (/[A-Z]/.test(value)) {
+      target.value = value.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+      target.setSelectionRange(selectionStart, selectionEnd);
+    }
+    target.setCustomValidity(target.validity.patternMismatch ? NAME_RULE : '');
+  };
   return field(label, { name: 'name', required: true, maxlength: 64, pattern: '[a-z0-9][a-z0-9._\\-]*', ...VERBATIM,
-    ...attributes },
-    'Lower-case letters, digits, dots and hyphens. It cannot be changed later.');
+    input, ...attributes },
+    'Letters, digits, dots and hyphens, such as maria.lopez. It cannot be changed later.');
+}
+
+/** The field `email`. */
+export function emailField(label, attributes = {}, hint = null) {
+  return field(label, { name: 'email', type: 'email', maxlength: 254, ...VERBATIM, ...attributes }, hint);
+}
+
+/** The field `code` for the second factor. */
+export function codeField(hint = 'No phone at hand? Type one of your recovery codes.') {
+  return field('Code from your authenticator app',
+    { name: 'code', required: true, maxlength: 32, ...VERBATIM, autocomplete: 'one-time-code' }, hint);
 }
 
 /** The field `password` for a new password of an account. */
 export function newPasswordField(label) {
   return field(label, { name: 'password', type: 'password', required: true, minlength: 10, maxlength: 256,
     autocomplete: 'new-password' },
-    'At least 10 characters.');
+    'At least 10 characters, and not a common password. Several unrelated words work well.');
 }
 
 /** `options` are pairs of a value and its text. */

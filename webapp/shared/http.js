@@ -6,6 +6,7 @@ const SIGNED_OUT = 'none';
 const GATEWAY_ERRORS = [502, 504];
 const NO_DIRECTORY = 'urn:apidrive:problem:directory-unavailable';
 const OBJECT_LOCKED = 'urn:apidrive:problem:object-locked';
+const SECOND_FACTOR = 'urn:apidrive:problem:second-factor';
 let csrf = SIGNED_OUT;
 
 /** An error response, with a message for the user. Status 0 means that there was no response. */
@@ -26,6 +27,9 @@ export class DriveUnavailable extends HttpError {
 
 /** An object lock forbids the change. The message says until when. */
 export class ObjectLocked extends HttpError {}
+
+/** The code of the second factor is missing or wrong. */
+export class CodeNeeded extends HttpError {}
 
 /** How long a page waits before it asks an unavailable drive again, in ms. */
 export const RETRY_PAUSE = 3_000;
@@ -75,6 +79,9 @@ export function httpError(status, body) {
     const { type, detail } = JSON.parse(body);
     if (type === OBJECT_LOCKED) {
       return new ObjectLocked(status, detail);
+    }
+    if (type === SECOND_FACTOR) {
+      return new CodeNeeded(status, detail);
     }
     return type === NO_DIRECTORY ? new DriveUnavailable(detail) : new HttpError(status, detail ?? plain);
   } catch {

@@ -27,13 +27,16 @@ export async function startSession(route, body) {
   return use(await send('POST', drive(route), body));
 }
 
-export function signIn(name, password) {
-  return startSession('session', { Name: name.trim().toLowerCase(), Password: password })
-    .catch(withMessages({ 401: 'The name or the password is wrong. Try again.', 429: LOCKED_OUT }));
+/** Throws CodeNeeded if the account has a second factor, and `code` is missing or wrong. */
+export function signIn(name, password, code, staysSignedIn) {
+  const body = { Name: name.trim().toLowerCase(), Password: password, Code: code, StaysSignedIn: staysSignedIn };
+  return startSession('session', body)
+    .catch(withMessages({ 401: 'The name or the password is wrong. Try again.', 429: !code && LOCKED_OUT }));
 }
 
 export async function signOut() {
-  if ((await loadSession()).Name !== null) {
+  const { Name, NeedsSecondFactor } = await loadSession();
+  if (Name !== null || NeedsSecondFactor) {
     await send('DELETE', drive('session'));
   }
 }

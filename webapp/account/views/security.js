@@ -1,4 +1,4 @@
-// The password of the account, and where it is signed in.
+// The password, second factor and e-mail address of the account, and where it is signed in.
 
 import { el } from '../../shared/dom.js';
 import {
@@ -9,6 +9,8 @@ import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
 import { date } from '../../shared/format.js';
+import { emailSection } from '../email.js';
+import { factorSection } from '../second-factor.js';
 
 const SESSIONS = drive('account/sessions');
 // The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.
@@ -20,11 +22,14 @@ export const security = {
   title: 'Security',
   icon: 'lock',
   async build({ session, reload }) {
-    const sessions = (await send('GET', SESSIONS)).sort((one, other) => other.IsCurrent - one.IsCurrent);
+    const [sessions, factor, email] =
+      await Promise.all([send('GET', SESSIONS), factorSection(reload), emailSection(session, reload)]);
+    sessions.sort((one, other) => other.IsCurrent - one.IsCurrent);
     return [head('Security', `You sign in as ${session.Account}.`),
       el('section', { class: 'part' }, el('div', { class: 'head' },
         el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out everywhere else.')),
         button('Change password', () => changePassword(session, reload)))),
+      factor, email,
       el('section', { class: 'part' }, el('div', { class: 'head' },
         el('div', {}, el('h2', {}, 'Where you are signed in'),
           el('p', {}, 'If you do not recognize one of these, change your password and end everything else.'))),
@@ -46,7 +51,7 @@ function changePassword(session, reload) {
   ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password, ends }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password, EndsEverythingElse: !!ends })
       .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
-    // This session has ended too. If the sign-in fails, the page shows its form.
+    // This session has ended too. If the sign-in fails, or needs a code, the page shows its form.
     await signIn(session.Account, password).catch(() => {});
     await reload();
     dialog.show(el('p', { role: 'status' },

@@ -28,6 +28,7 @@ const SOURCES = {
   spaces: { subject: 'files', interval: OFTEN, read: () => api.get('spaces') },
   stores: { subject: 'stores', interval: OFTEN, read: () => api.get('store-problems') },
   owners: { subject: 'lost directories', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
+  mail: { subject: 'e-mail', interval: SELDOM, read: () => api.get('mail') },
   masterKey: { subject: 'the master key', interval: SELDOM, read: () => api.get('master-key') },
   samples: { subject: 'requests', interval: SELDOM, read: () => api.get('history') },
 };

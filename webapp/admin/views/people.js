@@ -4,7 +4,9 @@ import { faceTile, iconTile } from '../../shared/icons.js';
 import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
 import { date } from '../format.js';
-import { createGroup, edit, invite, titleOf } from './people/dialogs.js';
+import { createGroup, edit, titleOf } from './people/dialogs.js';
+import { invite } from './people/invite.js';
+import { inviteMany } from './people/invite-many.js';
 
 const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no search field
 
@@ -45,6 +47,8 @@ export const people = {
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'), el('div', { class: 'row' },
         el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, tools) }, 'New group'),
+        el('button', { class: 'quiet', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
+          'Invite several'),
         el('button', { type: 'button', click: () => tools.attempt(() => invite(tools)) }, 'Invite a person'))),
       all.length < FILTER_THRESHOLD ? '' : card('', el('input', {
         type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name',

@@ -1,6 +1,8 @@
 // All that an administrator sets. The sections stand in the order of their tabs.
 
+import { mail } from './settings/mail.js';
 import { rules } from './settings/rules.js';
+import { secondFactor } from './settings/second-factor.js';
 import { server } from './settings/server.js';
 import { tokens } from './settings/tokens.js';
 
@@ -9,6 +11,8 @@ export const settings = {
   icon: 'settings',
   sections: {
     rules,
+    'second-factor': secondFactor,
+    mail,
     tokens,
     server,
   },

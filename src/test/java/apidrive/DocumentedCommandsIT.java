@@ -57,12 +57,12 @@ class DocumentedCommandsIT {
     @Test
     void the_commands_for_files_and_folders_work() throws Exception {
         try (TestNode node = TestNode.start(Map.of("registration", "true"))) {
-            byte[] account = "{\"Name\": \"ada\", \"Password\": \"correct horse\"}".getBytes(UTF_8);
+            byte[] account = "{\"Name\": \"ada\", \"Password\": \"correct horse battery\"}".getBytes(UTF_8);
             TestClient.of(node).post("/api/drive/registration", account, "Content-Type", "application/json");
             Files.writeString(Files.createDirectory(folder.resolve("photos")).resolve("cat.jpg"), "a cat");
             String lines = DocumentedCommands.blocks("command-line.md").get(0)
                     .replace("http://localhost:8080",
-                            node.uri("") + " --user ada --password-file - <<<'correct horse'");
+                            node.uri("") + " --user ada --password-file - <<<'correct horse battery'");
             String out = DocumentedCommands.run(folder, "export HOME=$PWD; unset XDG_CONFIG_HOME XDG_STATE_HOME",
                     "PATH='" + Path.of("ops").toAbsolutePath() + "':$PATH", lines);
 

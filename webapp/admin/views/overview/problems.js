@@ -13,6 +13,7 @@ import { missingCopies } from '../servers/copies.js';
 import { addServer, forget } from '../servers/dialogs.js';
 import { host } from '../servers/table.js';
 import { edit } from '../people/dialogs.js';
+import { isFailing } from '../settings/mail.js';
 import { directoryAway, directoryWarnings, localProblem } from './directory.js';
 
 const NEARLY_FULL = 0.9;
@@ -26,7 +27,7 @@ const list = new Intl.ListFormat('en-GB');
 
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
 export function problemsOf(
-  { directory, here, repair, storage, stores, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
+  { directory, here, repair, storage, stores, mail, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
   failures, tools,
 ) {
   const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
@@ -52,6 +53,7 @@ export function problemsOf(
     here?.Mismatch && incompatible(here),
     here && here.State !== 'active' && notActive(here, tools),
     storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
+    mail?.Server && isFailing(mail) && mailFailed(mail.Failure),
     owners.length > 0 && keptForOthers(owners),
     ...spaces.filter((space) => isNearlyFull(space.Used, space.Quota)).map((space) => spaceFull(space, tools)),
     ...spaces.filter((space) => isNearlyFull(space.RowBytes, space.RowLimit)).map((space) => rowsFull(space, tools)),
@@ -147,6 +149,11 @@ const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
 const jobFailed = (job, tools) => ({
   key: `job ${job.Name}`, state: 'a job failed', title: `The job “${job.Name}” failed`, text: sentence(job.LastError),
   actions: [['Run it again', () => runJob(job, tools)]],
+});
+
+const mailFailed = ({ To, Reason }) => ({
+  key: 'mail', state: 'an e-mail failed', title: `The last e-mail, to ${To}, was not sent`, text: sentence(Reason),
+  actions: [['Test e-mail', '#settings/mail']],
 });
 
 const unsafeDatabase = (settings) => ({

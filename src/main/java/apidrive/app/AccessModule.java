@@ -11,11 +11,14 @@ import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
 import apidrive.api.accounts.EncryptionResource;
 import apidrive.api.accounts.ReviewResource;
+import apidrive.api.accounts.SecondFactorResource;
 import apidrive.api.accounts.ShareResource;
 import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.drive.AccountAdminResource;
 import apidrive.api.admin.drive.LdapResource;
+import apidrive.api.admin.drive.MailResource;
+import apidrive.api.admin.drive.SecondFactorAdminResource;
 import apidrive.api.admin.drive.ShareAdminResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
@@ -39,11 +42,14 @@ import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Members;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.ldap.LdapSetup;
 import apidrive.directory.ldap.LdapSignIn;
 import apidrive.directory.listing.Listing;
 import apidrive.directory.listing.Search;
 import apidrive.directory.log.RecentFiles;
+import apidrive.directory.mail.MailStatus;
+import apidrive.directory.mail.PasswordMail;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.policy.Policies;
@@ -102,7 +108,7 @@ final class AccessModule implements AutoCloseable {
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
         this.ldap = new LdapSignIn(directory, new Providers(directory, masterKey), clock);
         this.search = new Search(directory, policies());
-        this.mailer = config.access().smtp().map(Mailer::new);
+        this.mailer = config.access().smtp().map(smtp -> new Mailer(smtp, new MailStatus(directory)));
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, policies(), new LoginThrottle(directory, clock),
                 addresses, context.directory().connection(), new NodeSessions(context.database()));
@@ -146,7 +152,16 @@ final class AccessModule implements AutoCloseable {
     }
 
     private Passwords passwords(Database database) {
-        return new Passwords(database, clock, ldap);
+        return new Passwords(database, clock, ldap, secondFactors(database));
+    }
+
+    private SecondFactors secondFactors(Database database) {
+        return new SecondFactors(database, masterKey, clock);
+    }
+
+    private PasswordMail passwordMail(Database database) {
+        return new PasswordMail(mailer, new Accounts(database), passwords(database),
+                new LoginThrottle(database, clock), config.url());
     }
 
     /** The resources for accounts, shares and search. {@code database} is the directory's database. */
@@ -159,7 +174,10 @@ final class AccessModule implements AutoCloseable {
         Reviews reviews = new Reviews(database, shares);
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials, reviews,
-                        new AccessTokens(jwts, sessions)),
+                        new AccessTokens(jwts, sessions), passwordMail(database)),
+                new SecondFactorResource(authenticator, sessions, passwords, secondFactors(database), config.url()),
+                new SecondFactorAdminResource(database, secondFactors(database)),
+                new MailResource(passwordMail(database), new MailStatus(database)),
                 new ShareAdminResource(shares, new OldLinks(database)),
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
@@ -175,7 +193,7 @@ final class AccessModule implements AutoCloseable {
                 policy.resource(),
                 new LdapResource(new LdapSetup(database, new Providers(database, masterKey), clock)),
                 new AccountAdminResource(accounts, new Members(database), passwords, spaces, policy.stored(),
-                        config.url()));
+                        passwordMail(database)));
     }
 
     /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */
@@ -185,8 +203,7 @@ final class AccessModule implements AutoCloseable {
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Applications applications = new Applications(database);
-        AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock),
-                config.url());
+        AccountMail mail = new AccountMail(passwordMail(database));
         AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
                 new AccessTokens(jwts, sessions), new Listing(database), mail, new Members(database));
         List<Route> routes = new ArrayList<>(new AuthRoutes(auth).routes());

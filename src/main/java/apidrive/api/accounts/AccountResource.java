@@ -11,6 +11,7 @@ import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
+import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Passwords;
@@ -52,8 +53,9 @@ public final class AccountResource {
         Identity identity = authenticator.require(request);
         List<Document> usage = spaces.of(identity.requireAccount()).stream().map(spaces::usage)
                 .map(FileDocuments::usage).toList();
-        return new Document().with("Name", identity.name())
-                .with("DisplayName", accounts.get(identity.name()).displayName())
+        Account account = accounts.get(identity.name());
+        return new Document().with("Name", identity.name()).with("DisplayName", account.displayName())
+                .with("Email", account.email().orElse(null)).with("HasPassword", account.hasPassword())
                 .with("IsAdministrator", identity.isAdministrator()).with("Spaces", usage);
     }
 
@@ -91,6 +93,17 @@ public final class AccountResource {
         Fields fields = new Fields(body).only("OldPassword", "Password", "EndsEverythingElse");
         passwords.change(identity, fields.required("OldPassword"), fields.required("Password"),
                 fields.flag("EndsEverythingElse").orElse(false), authenticator.client(request));
+    }
+
+    /** Sets the e-mail address; null removes it. The address can reset the password, so this needs the password. */
+    @PUT
+    @Path("email")
+    @Consumes(Format.JSON_TYPE)
+    public void changeEmail(Document body, @Context HttpServletRequest request) {
+        Identity identity = authenticator.requireSession(request);
+        Fields fields = new Fields(body).only("Email", "Password");
+        passwords.confirm(identity, fields.required("Password"), authenticator.client(request));
+        accounts.setEmail(identity.name(), fields.text("Email"), authenticator.actor(identity, request));
     }
 
     @GET

@@ -4,7 +4,9 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -12,10 +14,12 @@ import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.mail.PasswordMail;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.http.Fields;
@@ -43,9 +47,10 @@ public final class SignInResource {
     private final Credentials credentials;
     private final Reviews reviews;
     private final AccessTokens jwts;
+    private final PasswordMail mail;
 
     public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, Reviews reviews, AccessTokens jwts) {
+            Credentials credentials, Reviews reviews, AccessTokens jwts, PasswordMail mail) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
@@ -53,6 +58,7 @@ public final class SignInResource {
         this.credentials = credentials;
         this.reviews = reviews;
         this.jwts = jwts;
+        this.mail = mail;
     }
 
     /** Returns who is signed in, and what clients may do without signing in. */
@@ -66,7 +72,10 @@ public final class SignInResource {
     @Path("session")
     @Consumes(Format.JSON_TYPE)
     public Response signIn(Document body, @Context HttpServletRequest request) {
-        return signedIn(open(new Fields(body), authenticator.device(request, Sessions.Kind.BROWSER)), request);
+        Fields fields = new Fields(body);
+        Sessions.Device browser = authenticator.device(request, Sessions.Kind.BROWSER);
+        return signedIn(fields.flag("StaysSignedIn").orElse(false) ? browser.remembered() : browser, request,
+                device -> open(fields, device));
     }
 
     /** Ends the client's session, or revokes the account token that it sent. */
@@ -74,14 +83,16 @@ public final class SignInResource {
     @Path("session")
     public Response signOut(@Context HttpServletRequest request) {
         Authenticator.admitLimited(request);
-        Identity identity = authenticator.require(request);
+        Identity identity = AuthHeaders.session(request).flatMap(sessions::authenticateForSetUp)
+                .orElseGet(() -> authenticator.require(request));
         if (identity.account().isEmpty()) {  // the session is on the node that the client called, not in the directory
             return Response.temporaryRedirect(URI.create("../admin/session")).build();
         }
         Audit.Actor actor = authenticator.actor(identity, request);
         identity.session().ifPresent(id -> sessions.signOut(identity.account(), id, actor));
         identity.token().ifPresent(id -> credentials.revoke(identity.account(), id, actor));
-        return Response.noContent().header(HttpHeaders.SET_COOKIE, cookie(request, "")).build();
+        return Response.noContent().header(HttpHeaders.SET_COOKIE,
+                authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
     }
 
     /** Exchanges a name and password, or the latest refresh token, for a JWT and a new refresh token. */
@@ -107,9 +118,18 @@ public final class SignInResource {
         }
         Fields fields = new Fields(body);
         Accounts.Draft draft = Accounts.Draft.person(fields.required("Name"), fields.text("DisplayName"),
-                Optional.empty());
-        return signedIn(passwords.register(draft, fields.required("Password"),
-                authenticator.device(request, Sessions.Kind.BROWSER)), request);
+                fields.text("Email"));
+        return signedIn(authenticator.device(request, Sessions.Kind.BROWSER), request,
+                device -> passwords.register(draft, fields.required("Password"), device));
+    }
+
+    /** Sends a reset link to an e-mail address. The answer is the same whether or not an account has it. */
+    @POST
+    @Path("password-link/mail")
+    @Consumes(Format.JSON_TYPE)
+    public void mailLink(Document body, @Context HttpServletRequest request) {
+        mail.sendReset(new Fields(body).only("Email").required("Email"), authenticator.client(request),
+                (account, link) -> List.of());
     }
 
     /** Returns the account of an invitation or reset link. The token is in the body to keep it out of logs. */
@@ -117,8 +137,11 @@ public final class SignInResource {
     @Path("password-link/check")
     @Consumes(Format.JSON_TYPE)
     public Document checkLink(Document body) {
-        Account account = accounts.get(passwords.findLink(new Fields(body).required("Token")).identity().name());
-        return new Document().with("Name", account.name()).with("IsInvitation", !account.hasPassword());
+        Credential link = passwords.findLink(new Fields(body).required("Token"));
+        Account account = accounts.get(link.identity().name());
+        return new Document().with("Name", account.name()).with("IsInvitation", !account.hasPassword())
+                .with("NeedsCode", account.hasSecondFactor() && link.isMailed())
+                .with("RemovesSecondFactor", account.hasSecondFactor() && !link.isMailed());
     }
 
     @POST
@@ -126,26 +149,25 @@ public final class SignInResource {
     @Consumes(Format.JSON_TYPE)
     public Response useLink(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
-        return signedIn(passwords.useLink(fields.required("Token"), fields.required("Password"),
-                authenticator.device(request, Sessions.Kind.BROWSER)), request);
+        return signedIn(authenticator.device(request, Sessions.Kind.BROWSER), request, device ->
+                passwords.useLink(fields.required("Token"), fields.required("Password"), fields.text("Code"), device));
     }
 
     private Sessions.Opened open(Fields fields, Sessions.Device device) {
-        return passwords.signIn(fields.required("Name"), fields.required("Password"), device);
+        return passwords.signIn(fields.required("Name"), fields.required("Password"), fields.text("Code"), device);
     }
 
-    private Response signedIn(Sessions.Opened session, HttpServletRequest request) {
+    private Response signedIn(Sessions.Device device, HttpServletRequest request,
+            Function<Sessions.Device, Sessions.Opened> opening) {
+        Sessions.Opened session = opening.apply(device);
         String secret = session.secret().text();
-        return Response.ok(describe(Optional.of(session.identity()), Optional.of(secret), request))
-                .header(HttpHeaders.SET_COOKIE, cookie(request, secret)).build();
-    }
-
-    private String cookie(HttpServletRequest request, String value) {
-        return authenticator.cookie(request, AuthHeaders.SESSION, value, "/");
+        return Response.ok(describe(sessions.authenticate(secret), Optional.of(secret), request))
+                .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device)).build();
     }
 
     private Document describe(Optional<Identity> identity, Optional<String> cookie, HttpServletRequest request) {
         String name = identity.map(Identity::name).orElse(null);
+        boolean needsFactor = identity.isEmpty() && cookie.flatMap(sessions::authenticateForSetUp).isPresent();
         Optional<Account> account = identity.flatMap(Identity::account).map(id -> accounts.get(name));
         return new Document().with("Name", name).with("Account", account.map(Account::name).orElse(null))
                 .with("AccountId", account.map(one -> one.id().toString()).orElse(null))
@@ -154,7 +176,9 @@ public final class SignInResource {
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
                 .with("ToReview", identity.filter(one -> one.session().isPresent()).flatMap(Identity::account)
                         .map(reviews::count).orElse(0L))
-                .with("Csrf", identity.flatMap(one -> cookie).map(AuthHeaders::csrfToken).orElse(null))
+                .with("Csrf", cookie.filter(any -> identity.isPresent() || needsFactor).map(AuthHeaders::csrfToken)
+                        .orElse(null))
+                .with("NeedsSecondFactor", needsFactor).with("SendsMail", mail.mailer().isPresent())
                 .with("PublicAccess", authenticator.publicAccess().text())
                 .with("Registration", authenticator.policy().isRegistrationOpen());
     }

@@ -20,6 +20,12 @@ public final class Prompt {
         return requireAnswer(console("--user").readLine("Name: ")).strip();
     }
 
+    /** Asks for the code of a second factor. {@code option} gives it without a terminal. */
+    public static String code(String option) {
+        return requireAnswer(console(option + " for the code of your second factor")
+                .readLine("Code from your authenticator app, or a recovery code: "));
+    }
+
     /** Reads the first line of {@code file}, where "-" means standard input. If it is null, prompts without echo. */
     public static String password(String file) {
         return secret("Password", "--password-file", file);

@@ -84,7 +84,7 @@ public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout, Optio
 
     private <T> T read(ServerResponse answer, Function<ServerResponse, T> reader) {
         if (!answer.isSuccess()) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.describe());
+            throw new Refusal(server, answer);
         }
         try {
             return reader.apply(answer);

@@ -41,6 +41,10 @@ public final class LoginCommand extends Subcommand {
             + "reads it from standard input. Default: ask for it.")
     private String passwordFile;
 
+    @Option(names = "--code", paramLabel = "CODE", description = "The code from your authenticator app, or a recovery "
+            + "code. Default: ask for it, if your account has a second factor.")
+    private String code;
+
     @Option(names = "--folder", paramLabel = "PATH", description = "Limits the token to a folder that exists, such as "
             + "drive:/backups/ or drive:@team/.")
     private String folder;
@@ -63,10 +67,9 @@ public final class LoginCommand extends Subcommand {
                     + "name of your account instead of your e-mail address");
         }
         Document request = tokenRequest(name);
-        Document credentials = new Document().with("Name", name).with("Password", Prompt.password(passwordFile));
+        String password = Prompt.password(passwordFile);
         nodes = Login.nodes(server, err());
-        Document session = new NodeQuery(server, Tokens.NONE).via(nodes).send("POST", server.api("jwt"), credentials);
-        String jwt = member(session, "AccessToken");
+        String jwt = new SignIn(new NodeQuery(server, Tokens.NONE).via(nodes), name, password).open(code, "--code");
         try {
             save(createToken(jwt, name, request));
         } finally {

@@ -1,7 +1,6 @@
 package apidrive.client.login;
 
 import apidrive.client.cli.CommandFailure;
-import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Spec;
 /** The option of commands that change stores, policies or keys. The server refuses the saved token for that. */
 public final class SessionOptions {
     private static final String OPTION = "--login-password-file";
+    private static final String CODE_OPTION = "--login-code";
 
     /** Requests that need a session. */
     @FunctionalInterface
@@ -24,6 +24,10 @@ public final class SessionOptions {
     @Option(names = OPTION, paramLabel = "FILE", description = "File whose first line is the password with which you "
             + "log in, if the command needs it. Default: ask.")
     private String passwordFile;
+
+    @Option(names = CODE_OPTION, paramLabel = "CODE", description = "The code of your second factor, if the command "
+            + "needs it. Default: ask.")
+    private String code;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -58,11 +62,8 @@ public final class SessionOptions {
 
     private NodeQuery signIn(NodeQuery withToken, String account) throws InterruptedException {
         ServerUrl server = withToken.server();
-        Document credentials = new Document().with("Name", account)
-                .with("Password", Prompt.secret("Password with which you log in", OPTION, passwordFile));
-        String jwt = new NodeQuery(server, Tokens.NONE, withToken.timeout(), withToken.nodes())
-                .send("POST", server.api("jwt"), credentials).text("AccessToken").filter(TokenFile::isValid)
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable session"));
+        String jwt = new SignIn(new NodeQuery(server, Tokens.NONE, withToken.timeout(), withToken.nodes()), account,
+                Prompt.secret("Password with which you log in", OPTION, passwordFile)).open(code, CODE_OPTION);
         NodeQuery session = new NodeQuery(server, jwt);
         return withToken.nodes().map(session::via).orElse(session);
     }

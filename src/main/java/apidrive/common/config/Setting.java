@@ -114,7 +114,7 @@ public enum Setting {
             + "admin page, at first false"),
     MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, the same on all full nodes; "
             + "a new drive creates it; empty: DATA/master.key"),
-    SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "
+    SMTP_URL("", "Mail server for invitations and other e-mails: smtps://USER@HOST:465, or "
             + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
     SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
     SMTP_FROM("", "Sender address of outgoing e-mails"),

@@ -4,8 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 
-import com.google.common.html.HtmlEscapers;
-
 /**
  * An e-mail to one address.
  *
@@ -31,7 +29,7 @@ public record Mail(String to, String subject, List<String> paragraphs) {
     }
 
     private static String html(String paragraph) {
-        String escaped = HtmlEscapers.htmlEscaper().escape(paragraph);
+        String escaped = paragraph.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
         return paragraph.matches("https?://\\S+") ? "<p><a href=\"" + escaped + "\">" + escaped + "</a></p>"
                 : "<p>" + escaped.replace("\n", "<br>") + "</p>";
     }

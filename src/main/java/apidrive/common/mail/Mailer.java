@@ -2,6 +2,7 @@ package apidrive.common.mail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import apidrive.common.config.NodeConfig;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -23,20 +25,29 @@ import jakarta.mail.internet.MimeMultipart;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends e-mails by SMTP in the background, one at a time. A failure is logged and not retried. Thread-safe. */
+/** Sends e-mails by SMTP. A failure is logged and reported, and not retried. Thread-safe. */
 public final class Mailer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
     private static final int MAX_WAITING = 1_000;
-    private static final String TIMEOUT_MILLIS = "20000";
+    private static final int MAX_FAILURE_LENGTH = 300;  // characters
+    private static final String TIMEOUT_MILLIS = "15000";
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
+    /** Hears the outcome of each e-mail. {@code failure} is empty if the mail server has accepted it. */
+    @FunctionalInterface
+    public interface Listener {
+        void record(String recipient, Optional<String> failure);
+    }
+
     private final NodeConfig.Smtp smtp;
+    private final Listener listener;
     private final Session session;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_WAITING), task -> new Thread(task, "apidrive-mail"));
 
-    public Mailer(NodeConfig.Smtp smtp) {
+    public Mailer(NodeConfig.Smtp smtp, Listener listener) {
         this.smtp = smtp;
+        this.listener = listener;
         boolean isTls = smtp.url().getScheme().equals("smtps");
         String needsStartTls = String.valueOf(!isTls && !LOOPBACK.contains(smtp.url().getHost()));
         Properties properties = new Properties();
@@ -48,10 +59,33 @@ public final class Mailer implements AutoCloseable {
         this.session = Session.getInstance(properties);
     }
 
+    /** The host and port of the mail server. */
+    public String server() {
+        return smtp.url().getHost() + ":" + smtp.url().getPort();
+    }
+
+    /** The address of the sender. */
+    public String from() {
+        return smtp.from();
+    }
+
+    /** Sends an e-mail and waits; returns why it failed, or empty. The caller must hold no database connection. */
+    public Optional<String> send(Mail mail) {
+        Optional<String> failure = Optional.empty();
+        try {
+            Transport.send(message(mail), smtp.url().getUserInfo(), smtp.password());
+        } catch (MessagingException e) {
+            failure = Optional.of(describe(e));
+            LOG.warn("e-mail not sent server={} cause={}", server(), failure.get());
+        }
+        listener.record(mail.to(), failure);
+        return failure;
+    }
+
     /** Calls {@code mail} later, and sends its result. Returns false if too many e-mails are waiting. */
     public boolean offer(Supplier<Optional<Mail>> mail) {
         try {
-            executor.execute(() -> send(mail));
+            executor.execute(() -> sendInBackground(mail));
             return true;
         } catch (RejectedExecutionException e) {
             LOG.warn("e-mail not sent: too many are waiting");
@@ -67,15 +101,24 @@ public final class Mailer implements AutoCloseable {
         }
     }
 
-    private void send(Supplier<Optional<Mail>> supplier) {
+    private void sendInBackground(Supplier<Optional<Mail>> mail) {
         try {
-            Optional<Mail> mail = supplier.get();
-            if (mail.isPresent()) {
-                Transport.send(message(mail.get()), smtp.url().getUserInfo(), smtp.password());
-            }
-        } catch (MessagingException | RuntimeException e) {
-            LOG.warn("e-mail not sent server={} cause={}", smtp.url().getHost(), e.getMessage());
+            mail.get().ifPresent(this::send);
+        } catch (RuntimeException e) {
+            LOG.warn("e-mail not written, or its outcome not recorded cause={}", e.getMessage());
         }
+    }
+
+    /** The innermost cause has the answer of the server, or what is wrong with the connection. */
+    private String describe(MessagingException failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String step = failure instanceof AuthenticationFailedException ? " refused the user or its password: "
+                : cause instanceof UnknownHostException ? " has an unknown host: " : " did not take the e-mail: ";
+        String text = (server() + step + cause.getMessage()).strip().replaceAll("\\p{Cntrl}", " ");
+        return text.substring(0, Math.min(text.length(), MAX_FAILURE_LENGTH));
     }
 
     private MimeMessage message(Mail mail) throws MessagingException {

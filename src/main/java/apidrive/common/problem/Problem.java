@@ -22,6 +22,8 @@ public enum Problem {
     SPACE_ENCRYPTED(403, "The space is encrypted"),
     /** A version has a retention or a legal hold. Unlike after FILE_LOCKED, a retry soon will not help. */
     OBJECT_LOCKED(403, "Protected by object lock"),
+    /** The client must repeat the request with a new code from the authenticator app, or with a recovery code. */
+    SECOND_FACTOR(403, "The code of the second factor is missing or wrong"),
     FOREIGN_NETWORK(403, "Different network"),
     PARTITION_MISMATCH(403, "Different number of partitions"),
     /** The call is not signed by its sender, or not with the shared key of its closed network. */

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param members     names of the members of a group, sorted
  */
 public record Account(UUID id, String name, String displayName, boolean isGroup, boolean isAdministrator,
-        boolean isDisabled, boolean hasPassword, List<String> members, Instant createdAt, Optional<String> email) {
+        boolean isDisabled, boolean hasPassword, List<String> members, Instant createdAt, Optional<String> email,
+        boolean hasSecondFactor) {
     /** Characters of a display name. */
     public static final int MAX_LABEL = 64;
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -30,6 +31,11 @@ public record Account(UUID id, String name, String displayName, boolean isGroup,
     /** Returns an e-mail address in lower case, as it is stored; empty if no account can have it. */
     public static Optional<String> parseEmail(String text) {
         return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(EMAIL.asMatchPredicate());
+    }
+
+    /** Returns an e-mail address in lower case, as it is stored. Throws MALFORMED. */
+    public static String requireEmail(String text) {
+        return parseEmail(text).orElseThrow(() -> MALFORMED.because("an e-mail address looks like ada@example.org"));
     }
 
     /** Returns a display name, or the name of a credential, without spaces around it. Throws MALFORMED. */

@@ -40,7 +40,9 @@ public final class Accounts {
                        AS has_password,
                    ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
                           WHERE group_id = found.account ORDER BY name) AS members,
-                   created_at, email
+                   created_at, email,
+                   EXISTS (SELECT FROM directory.second_factor
+                            WHERE account = found.account AND confirmed_at IS NOT NULL) AS has_second_factor
             FROM directory.account AS found
             """;
     private static final String ALL = SELECT + "WHERE name > ? ORDER BY name LIMIT ?";
@@ -249,13 +251,14 @@ public final class Accounts {
             Audit.recordSuccess(connection, actor, "change-email", account.name());
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
+            } else if (account.email().isPresent()) {
+                deleteMailedLinks(connection, account.id());
             }
         });
     }
 
     private static void setEmail(Connection connection, UUID id, Optional<String> typed) throws SQLException {
-        String email = typed.map(text -> Account.parseEmail(text)
-                .orElseThrow(() -> MALFORMED.because("an e-mail address looks like ada@example.org"))).orElse(null);
+        String email = typed.map(Account::requireEmail).orElse(null);
         if (Sql.first(connection, BY_EMAIL, row -> !account(row).id().equals(id), email).orElse(false)) {
             throw NAME_TAKEN.because("another account has this e-mail address");
         }
@@ -285,7 +288,7 @@ public final class Accounts {
     }
 
     /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */
-    static Account lock(Connection connection, String name) throws SQLException {
+    public static Account lock(Connection connection, String name) throws SQLException {
         return find(connection, LOCK, name);
     }
 
@@ -304,6 +307,10 @@ public final class Accounts {
                 .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + name + "'"));
     }
 
+    static void deleteMailedLinks(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_LINKS + " AND name = ?", account, Credential.MAILED_LINK);
+    }
+
     static void deleteLinks(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, DELETE_LINKS, account);
     }
@@ -312,6 +319,7 @@ public final class Accounts {
         return new Account(row.getObject("account", UUID.class), row.getString("name"), row.getString("display_name"),
                 row.getBoolean("is_group"), row.getBoolean("is_administrator"), row.getBoolean("is_disabled"),
                 row.getBoolean("has_password"), List.of((String[]) row.getArray("members").getArray()),
-                Instants.instant(row, "created_at"), Optional.ofNullable(row.getString("email")));
+                Instants.instant(row, "created_at"), Optional.ofNullable(row.getString("email")),
+                row.getBoolean("has_second_factor"));
     }
 }

@@ -70,7 +70,7 @@ public final class Audit {
         }
 
         /** An account that has proved who it is without a session. */
-        static Actor of(Account account, String client) {
+        public static Actor of(Account account, String client) {
             return new Actor(account.name(), client, Optional.of(account.id()), Optional.empty(), Optional.empty(),
                     false);
         }
@@ -117,6 +117,11 @@ public final class Audit {
             throws SQLException {
         actor.requireAccess(connection);
         add(connection, actor, action, subject, DONE);
+    }
+
+    /** Records a wrong password or code. The caller's transaction must commit, although the request fails. */
+    public static void recordRefusedSignIn(Connection connection, Actor actor, String means) throws SQLException {
+        add(connection, actor, "sign-in", means, "refused");
     }
 
     /**

@@ -18,8 +18,13 @@ import apidrive.directory.right.CredentialLimit;
  */
 public record Credential(UUID id, Kind kind, String name, boolean isDevice, Identity identity, Instant createdAt,
         Optional<Instant> usedAt, Optional<Instant> endsAt) {
-    /** The name of a reset link that was sent by e-mail. Other reset links have the name of their account. */
+    /** The name of a link that belongs to the e-mail address of its account. Other links have the account's name. */
     public static final String MAILED_LINK = "sent by e-mail";
+
+    /** Whether this is a link with the name {@link #MAILED_LINK}. */
+    public boolean isMailed() {
+        return kind == Kind.LINK && name.equals(MAILED_LINK);
+    }
 
     /** The kinds of random secrets. */
     public enum Kind {

@@ -2,6 +2,7 @@ package apidrive.directory.account;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.SECOND_FACTOR;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,10 +41,16 @@ public final class ExternalSignIn {
         Credentials.lockSession(connection, session);
     }
 
-    /** Opens a session of a locked account. Throws FORBIDDEN if the account is disabled. */
+    /**
+     * Opens a session of a locked account. Throws FORBIDDEN if the account is disabled, and SECOND_FACTOR if it has or
+     * needs one: a person's cloud account is no proof of a second factor.
+     */
     public static Sessions.Opened open(Connection connection, Account account, String provider, Sessions.Device device)
             throws SQLException {
         Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "sign-in", "by " + provider);
+        if (account.hasSecondFactor() || FactorRequirement.isUnmet(connection, account.id())) {
+            throw SECOND_FACTOR.because("this account needs a second factor; sign in with your password");
+        }
         return Sessions.open(connection, account.name(), account.id(), null, device)
                 .orElseThrow(() -> FORBIDDEN.because("this account is disabled"));
     }

@@ -39,7 +39,7 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
                 return verified;
             }
             Audit.Actor actor = new Audit.Actor(account.isPresent() ? name : "unknown", client);
-            database.run(connection -> Audit.add(connection, actor, "sign-in", "by password", "refused"));
+            database.run(connection -> Audit.recordRefusedSignIn(connection, actor, "by password"));
             return Optional.empty();
         });
     }
@@ -64,7 +64,7 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
      * Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). A text that is too long for
      * any form of a password stays as it is, because sorting its accents would take quadratic time.
      */
-    private static String normalize(String password) {
+    static String normalize(String password) {
         return password.length() > MAX_DECOMPOSED ? password : Normalizer.normalize(password, Normalizer.Form.NFKC);
     }
 }

@@ -11,20 +11,24 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.secret.CommonPasswords;
 import apidrive.directory.secret.TokenText;
 
 /**
  * Signs people in, and sets their passwords. Methods throw LOCKED_OUT after too many wrong passwords, and MALFORMED if
- * a new password does not have 10 to 256 characters. Thread-safe.
+ * a new password does not have 10 to 256 characters, or is a common one. Thread-safe.
  */
 public final class Passwords {
     private static final int MIN_LENGTH = 10;
@@ -48,36 +52,53 @@ public final class Passwords {
     private final Database database;
     private final LoginThrottle throttle;
     private final PasswordCheck check;
+    private final SecondFactors factors;
     private final InstantSource clock;
 
     /** {@code source} verifies the passwords that are not stored here. */
-    public Passwords(Database database, InstantSource clock, PasswordSource source) {
+    public Passwords(Database database, InstantSource clock, PasswordSource source, SecondFactors factors) {
         this.database = database;
         this.throttle = new LoginThrottle(database, clock);
         this.check = new PasswordCheck(database, throttle, source);
+        this.factors = factors;
         this.clock = clock;
     }
 
     /**
      * Opens a session with the name or e-mail address of an account. Throws UNAUTHENTICATED, in the same way whether
-     * the name or the password is wrong.
+     * the name or the password is wrong. Then throws SECOND_FACTOR if the account has one, and {@code code} is missing
+     * or wrong.
      */
-    public Sessions.Opened signIn(String typedName, String password, Sessions.Device device) {
-        return check.verify(typedName, password, device.client()).flatMap(verified -> database.inTransaction(
-                connection -> {
-            Account account = verified.account();
+    public Sessions.Opened signIn(String typedName, String password, Optional<String> code, Sessions.Device device) {
+        return check.verify(typedName, password, device.client()).flatMap(verified -> open(verified, code, device))
+                .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
+    }
+
+    private Optional<Sessions.Opened> open(PasswordCheck.Verified verified, Optional<String> code,
+            Sessions.Device device) {
+        Account account = verified.account();
+        if (account.hasSecondFactor()) {
+            factors.verify(account, code, device.client());
+        }
+        return database.inTransaction(connection -> {
             if (verified.credential().isEmpty()) {
                 LdapAccounts.requireLinked(connection, account);
             }
-            Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in", "by password");
-            return verified.credential().isEmpty() ? Sessions.openByProvider(connection, account, "ldap", device)
+            Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in",
+                    account.hasSecondFactor() ? "by password and second factor" : "by password");
+            Optional<Sessions.Opened> session = verified.credential().isEmpty()
+                    ? Sessions.openByProvider(connection, account, "ldap", device)
                     : Sessions.open(connection, account.name(), account.id(), verified.credential().get(), device);
-        })).orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
+            if (!account.hasSecondFactor()) {
+                SecondFactors.requireNone(connection, account.id());  // it may have been set up meanwhile
+            }
+            return session;
+        });
     }
 
     /** Creates an account, and opens a session. An address can do this five times in 15 minutes. Throws NAME_TAKEN. */
     public Sessions.Opened register(Accounts.Draft draft, String password, Sessions.Device device) {
-        requireLength(password);
+        requireStrong(password, draft.name(), draft.displayName().orElse(""));
         throttle.countRegistration(device.client());
         String hash = hash(password);
         return database.inTransaction(connection -> open(connection, Accounts.create(connection, draft,
@@ -86,7 +107,7 @@ public final class Passwords {
 
     /** Creates an account with a password that an administrator chose. Throws NAME_TAKEN. */
     public void createAccount(Accounts.Draft draft, String password, Audit.Actor actor) {
-        requireLength(password);
+        requireStrong(password, draft.name(), draft.displayName().orElse(""));
         String hash = hash(password);
         database.inTransaction(connection -> insert(connection, Accounts.create(connection, draft, actor), hash));
     }
@@ -99,6 +120,11 @@ public final class Passwords {
         }
     }
 
+    /** Throws FORBIDDEN unless the password is right or, without one, the client has signed in within five minutes. */
+    public void confirmUnlessRecent(Identity identity, Optional<String> password, String client) {
+        password.ifPresentOrElse(text -> confirm(identity, text, client), () -> requireRecent(identity, any -> true));
+    }
+
     /**
      * Changes the password, and ends all sessions: also that of the caller, because an intruder may have a copy of it.
      * Cloud accounts no longer sign in, because an intruder may have connected them. Throws FORBIDDEN if the old
@@ -107,7 +133,7 @@ public final class Passwords {
      * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does
      */
     public void change(Identity identity, String oldPassword, String password, boolean endsEverything, String client) {
-        requireLength(password);
+        requireStrong(password, identity.name());
         confirm(identity, oldPassword, client);
         replace(identity, password, endsEverything ? Ending.EVERYTHING : Ending.ALL_SESSIONS, client);
     }
@@ -117,14 +143,15 @@ public final class Passwords {
      * password is wrong. It may be missing only in the first five minutes of a {@link Sessions.Kind#KEY} session.
      */
     public void changeInSession(Identity identity, Optional<String> oldPassword, String password, String client) {
-        requireLength(password);
-        oldPassword.ifPresentOrElse(old -> confirm(identity, old, client), () -> requireNewKey(identity));
+        requireStrong(password, identity.name());
+        oldPassword.ifPresentOrElse(old -> confirm(identity, old, client),
+                () -> requireRecent(identity, kind -> kind == Sessions.Kind.KEY));
         replace(identity, password, Ending.OTHER_SESSIONS, client);
     }
 
-    private void requireNewKey(Identity identity) {
-        new Sessions(database).find(identity.requireSession())
-                .filter(session -> session.device().kind() == Sessions.Kind.KEY)
+    private void requireRecent(Identity identity, Predicate<Sessions.Kind> isAllowed) {
+        new Sessions(database).findAny(identity.requireSession())
+                .filter(session -> isAllowed.test(session.device().kind()))
                 .filter(session -> session.createdAt().plus(RECENT_SIGN_IN).isAfter(clock.instant()))
                 .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
     }
@@ -159,14 +186,31 @@ public final class Passwords {
     }
 
     /**
-     * Creates a link that sets the password of an account, and revokes any earlier link. Throws NOT_FOUND.
+     * Creates a link that sets the password of an account, and revokes any earlier link. The link also removes the
+     * second factor, which an intruder may have set up. Throws NOT_FOUND.
      *
      * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
      *                 the link is used, and can revoke it by changing the password
      */
     public Link createLink(String name, boolean locksOut, Audit.Actor actor) {
+        return createLink(name, locksOut, Optional.empty(), actor);
+    }
+
+    /**
+     * Creates the first link of an account for its e-mail address, and revokes any earlier link. Like a mailed reset
+     * link, it keeps the address and any second factor. Throws MALFORMED if the account has a password or another
+     * address, and NOT_FOUND.
+     */
+    public Link createInvitation(String name, String email, Audit.Actor actor) {
+        return createLink(name, false, Optional.of(email), actor);
+    }
+
+    private Link createLink(String name, boolean locksOut, Optional<String> invited, Audit.Actor actor) {
         return new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, name);
+            if (invited.isPresent() && (account.hasPassword() || !account.email().equals(invited))) {
+                throw MALFORMED.because(account.name() + " has a password already, or another e-mail address");
+            }
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
             }
@@ -179,9 +223,11 @@ public final class Passwords {
             if (locksOut) {
                 Audit.recordSuccess(connection, actor, "lock-out", account.name());
                 new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
+                SecondFactors.delete(connection, account.id());
                 Suspension.ofAppointees(connection, account.id(), creator);  // also if an intruder has demoted it
             }
-            Link link = createLink(connection, account, account.name());
+            Accounts.deleteLinks(connection, account.id());
+            Link link = createLink(connection, account, invited.isPresent() ? Credential.MAILED_LINK : account.name());
             if (!creator.equals(Optional.of(account.id()))) {  // a reset deletes the account's own links anyway
                 Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, link.token().id()), actor);
             }
@@ -189,18 +235,21 @@ public final class Passwords {
         });
     }
 
-    /** Creates a reset link for the account's e-mail address, and revokes any earlier link. Throws NOT_FOUND. */
+    /**
+     * Creates a reset link for the account's e-mail address, and revokes any earlier one. The link of an administrator
+     * stays, because any stranger can ask for this one. Throws NOT_FOUND.
+     */
     public Link createMailedLink(String name, String client) {
         return database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, name);
             Audit.recordSuccess(connection, new Audit.Actor(Subjects.EVERYBODY, client), CREATE_LINK, account.name());
+            Accounts.deleteMailedLinks(connection, account.id());
             return createLink(connection, account, Credential.MAILED_LINK);
         });
     }
 
     private Link createLink(Connection connection, Account account, String name) throws SQLException {
         Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
-        Accounts.deleteLinks(connection, account.id());
         return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
                 Credential.Kind.LINK, name, false, Optional.of(end))), end);
     }
@@ -217,24 +266,34 @@ public final class Passwords {
      * and what it has set up is suspended, because an intruder may have created them. The first password of
      * {@link Accounts#OF_SETTINGS} is no such reset: programs use that account before any person does. Throws
      * UNAUTHENTICATED if the link has ended.
+     *
+     * @param code of the second factor; a mailed link throws SECOND_FACTOR without it, and changes nothing
      */
-    public Sessions.Opened useLink(String token, String password, Sessions.Device device) {
+    public Sessions.Opened useLink(String token, String password, Optional<String> code, Sessions.Device device) {
         Credential link = findLink(token);
-        requireLength(password);
+        Account owner = new Accounts(database).findByName(link.identity().name()).orElseThrow(Passwords::linkEnded);
+        requireStrong(password, owner.name(), owner.displayName());
+        boolean needsCode = link.isMailed() && owner.hasSecondFactor();
+        if (needsCode) {
+            factors.verify(owner, code, device.client());
+        }
         String hash = hash(password);
-        boolean isAdministrator =
-                new Accounts(database).findByName(link.identity().name()).filter(Account::isAdministrator).isPresent();
-        return new PriorityTransaction(database, isAdministrator).call(connection -> {
+        return new PriorityTransaction(database, owner.isAdministrator()).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.creator(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
+            if (!link.isMailed()) {
+                SecondFactors.delete(connection, account.id());
+            } else if (!needsCode) {
+                SecondFactors.requireNone(connection, account.id());  // it may have been set up meanwhile
+            }
             Revocation revocation = new Revocation(connection, account.id(), Optional.empty());
             if (account.name().equals(Accounts.OF_SETTINGS) && !account.hasPassword()) {
                 revocation.endSignIns();
             } else {
-                revocation.endEverything(link.name().equals(Credential.MAILED_LINK));
+                revocation.endEverything(link.isMailed());
             }
             suspendAppointees(connection, account, issuer);
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
@@ -253,9 +312,13 @@ public final class Passwords {
         return Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), account.id(), hash).orElseThrow();
     }
 
-    private static void requireLength(String password) {
+    private static void requireStrong(String password, String... names) {
         if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
             throw MALFORMED.because("a password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
+        }
+        List<String> known = List.of(("apidrive " + String.join(" ", names)).split(" "));
+        if (CommonPasswords.includes(PasswordCheck.normalize(password), known)) {
+            throw MALFORMED.because("this password is too common, or too easy to guess; try several unrelated words");
         }
     }
 

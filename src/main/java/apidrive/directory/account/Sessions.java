@@ -24,6 +24,8 @@ public final class Sessions {
     /** How long the session of a browser lasts at most. */
     public static final Duration BROWSER_LIFETIME = Duration.ofHours(12);
     private static final Duration BROWSER_IDLE = Duration.ofHours(2);
+    /** How long the session of a browser that stays signed in lasts at most. */
+    public static final Duration REMEMBERED_LIFETIME = Duration.ofDays(30);
     private static final Duration PROGRAM_LIFETIME = Duration.ofDays(90);
     private static final Duration PROGRAM_IDLE = Duration.ofDays(30);
 
@@ -42,13 +44,15 @@ public final class Sessions {
             SELECT ?, ?, ?, ?::uuid, used, ?, ?::cidr, left(?, 300), ?::interval, now() + ?::interval
               FROM (SELECT ?::uuid) AS given (used)
              WHERE used IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = used)""";
+    /** A provider of OpenID Connect asks for the second factor itself. */
     private static final String SELECT = """
             SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
                    host(client) AS address, user_agent, session.created_at, used_at,
+                   account IS NOT NULL AND session.provider IS DISTINCT FROM 'oidc' AND %s AS needs_second_factor,
                    %s
               FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
-            """.formatted(LastUse.COLUMN);
+            """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
     /** A script that signs in for each request pushes out its own sessions first: it never uses one again. */
@@ -81,12 +85,30 @@ public final class Sessions {
         KEY
     }
 
-    /** The browser or program that signs in, and its address. */
-    public record Device(Kind kind, String client, String userAgent) {
+    /** The browser or program that signs in, and its address. A browser that {@code staysSignedIn} may be idle. */
+    public record Device(Kind kind, String client, String userAgent, boolean staysSignedIn) {
+        public Device(Kind kind, String client, String userAgent) {
+            this(kind, client, userAgent, false);
+        }
+
+        /** Returns this device with a session of {@link #REMEMBERED_LIFETIME}. */
+        public Device remembered() {
+            return new Device(kind, client, userAgent, true);
+        }
+
+        /** How long a new session lasts at most. */
+        public Duration lifetime() {
+            return kind != Kind.BROWSER ? PROGRAM_LIFETIME : staysSignedIn ? REMEMBERED_LIFETIME : BROWSER_LIFETIME;
+        }
+
+        private Duration maxIdle() {
+            return kind != Kind.BROWSER ? PROGRAM_IDLE : staysSignedIn ? REMEMBERED_LIFETIME : BROWSER_IDLE;
+        }
     }
 
-    /** A session, with the hash of its secret. */
-    public record Session(UUID id, Identity identity, String hash, Device device, Instant createdAt, Instant usedAt) {
+    /** A session, with the hash of its secret. While it {@code needsSecondFactor}, it can only set one up. */
+    public record Session(UUID id, Identity identity, String hash, Device device, Instant createdAt, Instant usedAt,
+            boolean needsSecondFactor) {
     }
 
     /** A session with its new secret: the cookie or the refresh token. */
@@ -131,7 +153,8 @@ public final class Sessions {
 
     /**
      * Opens a session; empty if the credential no longer works. {@code account} and {@code credential} may be null.
-     * Throws FORBIDDEN if the account must sign in through an identity provider.
+     * Throws FORBIDDEN if the account must sign in through an identity provider, and for a program whose account must
+     * first set up a second factor.
      */
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
@@ -156,32 +179,46 @@ public final class Sessions {
             Device device) throws SQLException {
         Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
         TokenText secret = TokenText.random();
-        boolean isBrowser = device.kind() == Kind.BROWSER;
         Sql.run(connection, INSERT, secret.id(), secret.hash(), device.kind().name().toLowerCase(Locale.ROOT), account,
-                name, device.client(), device.userAgent(), (isBrowser ? BROWSER_IDLE : PROGRAM_IDLE).toString(),
-                (isBrowser ? BROWSER_LIFETIME : PROGRAM_LIFETIME).toString(), credential);
-        return Sql.first(connection, BY_ID, row -> new Opened(session(row).identity(), secret), secret.id());
+                name, device.client(), device.userAgent(), device.maxIdle().toString(), device.lifetime().toString(),
+                credential);
+        Optional<Session> session = Sql.first(connection, BY_ID, Sessions::session, secret.id());
+        if (device.kind() != Kind.BROWSER && session.filter(Session::needsSecondFactor).isPresent()) {
+            throw FORBIDDEN.because("this drive requires a second factor; sign in with a browser, and set one up");
+        }
+        return session.map(opened -> new Opened(opened.identity(), secret));
     }
 
     /** Authenticates a browser by its cookie, and records the use. */
     public Optional<Identity> authenticate(String cookie) {
-        return authenticate(cookie, Set.of(Kind.BROWSER, Kind.KEY));
+        return authenticate(cookie, Set.of(Kind.BROWSER, Kind.KEY), false);
+    }
+
+    /** Authenticates a browser that must first set up a second factor. All other methods refuse its session. */
+    public Optional<Identity> authenticateForSetUp(String cookie) {
+        return authenticate(cookie, Set.of(Kind.BROWSER), true);
     }
 
     /** Authenticates a client that sends a {@link Kind#KEY} as a token, and records the use. */
     public Optional<Identity> authenticateKey(String key) {
-        return authenticate(key, Set.of(Kind.KEY));
+        return authenticate(key, Set.of(Kind.KEY), false);
     }
 
-    private Optional<Identity> authenticate(String text, Set<Kind> kinds) {
+    private Optional<Identity> authenticate(String text, Set<Kind> kinds, boolean needsSecondFactor) {
         return TokenText.parse(text).flatMap(secret -> database.first(BY_ID, row -> LastUse.of(session(row), row),
                         secret.id()).filter(use -> secret.matches(use.found().hash())))
                 .filter(use -> kinds.contains(use.found().device().kind()))
+                .filter(use -> use.found().needsSecondFactor() == needsSecondFactor)
                 .map(use -> use.record(database, USE, use.found().id()).identity());
     }
 
-    /** Returns a session; empty if it has ended, or its account is disabled. */
+    /** Returns a session; empty if it has ended, or its account is disabled or must first set up a second factor. */
     public Optional<Session> find(UUID id) {
+        return findAny(id).filter(session -> !session.needsSecondFactor());
+    }
+
+    /** Returns a session, also one that must first set up a second factor. */
+    Optional<Session> findAny(UUID id) {
         return database.first(BY_ID, Sessions::session, id);
     }
 
@@ -234,6 +271,7 @@ public final class Sessions {
         Kind kind = Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT));
         return new Session(id, identity, row.getString("hash"),
                 new Device(kind, row.getString("address"), row.getString("user_agent")),
-                Instants.instant(row, "created_at"), Instants.instant(row, "used_at"));
+                Instants.instant(row, "created_at"), Instants.instant(row, "used_at"),
+                row.getBoolean("needs_second_factor"));
     }
 }

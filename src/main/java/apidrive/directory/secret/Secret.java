@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 import apidrive.common.wire.Digest;
+import org.bouncycastle.util.encoders.Base32;
 
 /** Creates, hashes and compares secrets: 256 random bits, written as 43 URL-safe characters (RFC 4648 §5). */
 public final class Secret {
@@ -17,9 +18,12 @@ public final class Secret {
     }
 
     public static String random() {
-        byte[] bytes = new byte[BYTES];
-        RANDOM.nextBytes(bytes);
-        return text(bytes);
+        return text(randomBytes(BYTES));
+    }
+
+    /** Returns random bytes, a multiple of five, as capital letters and digits that people can type (RFC 4648 §6). */
+    static String randomBase32(int count) {
+        return Base32.toBase32String(randomBytes(count));
     }
 
     /** Returns the SHA-256 of the text. A fast hash is safe for secrets, because 256 random bits cannot be guessed. */
@@ -40,6 +44,12 @@ public final class Secret {
     /** Compares two secrets in constant time. */
     public static boolean areEqual(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static byte[] randomBytes(int count) {
+        byte[] bytes = new byte[count];
+        RANDOM.nextBytes(bytes);
+        return bytes;
     }
 
     private static String text(byte[] bytes) {

@@ -123,7 +123,7 @@ public final class AuthHeaders {
     }
 
     /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */
-    static Optional<String> session(HttpServletRequest request) {
+    public static Optional<String> session(HttpServletRequest request) {
         return cookie(request, SESSION).filter(cookie ->
                 isSafe(request) || Stream.of(CSRF, CLOUDSTRYPE_CSRF).anyMatch(header ->
                         Secret.areEqual(csrfToken(cookie), String.valueOf(request.getHeader(header)))));

@@ -3,6 +3,7 @@ package apidrive.http.auth;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 public final class Authenticator {
     private static final String ADMITS_LIMITED = "apidrive.admits-limited";
+    private static final String STRICT = "; HttpOnly; SameSite=Strict";
 
     /** Answers a request of a client, which is empty if it is not signed in. */
     @FunctionalInterface
@@ -193,22 +195,28 @@ public final class Authenticator {
 
     /** Returns a Set-Cookie header for a path below the context. An empty value deletes the cookie. */
     public String cookie(HttpServletRequest request, String name, String value, String path) {
-        return cookie(request, name, value, path, "; HttpOnly; SameSite=Strict");
+        return cookie(request, name, value, path, Sessions.BROWSER_LIFETIME, STRICT);
+    }
+
+    /** Returns the Set-Cookie header for the new session of a device. */
+    public String sessionCookie(HttpServletRequest request, Sessions.Opened session, Sessions.Device device) {
+        return cookie(request, AuthHeaders.SESSION, session.secret().text(), "/", device.lifetime(), STRICT);
     }
 
     /** Returns a Set-Cookie header for a cookie that the browser also sends when it comes from another site. */
     public String laxCookie(HttpServletRequest request, String name, String value, String path) {
-        return cookie(request, name, value, path, "; HttpOnly; SameSite=Lax");
+        return cookie(request, name, value, path, Sessions.BROWSER_LIFETIME, "; HttpOnly; SameSite=Lax");
     }
 
     /** Returns a Set-Cookie header without HttpOnly, so scripts on all our pages can read the cookie. */
     public String readableCookie(HttpServletRequest request, String name, String value) {
-        return cookie(request, name, value, "/", "; SameSite=Strict");
+        return cookie(request, name, value, "/", Sessions.BROWSER_LIFETIME, "; SameSite=Strict");
     }
 
-    private String cookie(HttpServletRequest request, String name, String value, String path, String flags) {
+    private String cookie(HttpServletRequest request, String name, String value, String path, Duration lifetime,
+            String flags) {
         return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
-                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags
+                + (value.isEmpty() ? 0 : lifetime.toSeconds()) + flags
                 + (isSecure(request) ? "; Secure" : "");
     }
 

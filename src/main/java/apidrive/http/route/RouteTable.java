@@ -54,6 +54,7 @@ public final class RouteTable {
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
         /api/admin/policy                           jax-rs    admin    admin    none     no-store directory
         /api/admin/ldap/*                           jax-rs    admin    admin    none     no-store directory
+        /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin    none     no-store directory
         /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory

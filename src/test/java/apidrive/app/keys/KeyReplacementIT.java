@@ -28,6 +28,7 @@ import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
 import apidrive.directory.secret.MasterKey;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFactor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class KeyReplacementIT {
     private static final String FILES = "/api/drive/files/ada/";
     private static final String SECRETS = """
             SELECT encrypted_key FROM directory.identity UNION ALL SELECT secret FROM directory.share
+             UNION ALL SELECT secret FROM directory.second_factor
              UNION ALL SELECT encrypted_secret FROM directory.credential WHERE encrypted_secret IS NOT NULL""";
 
     @TempDir
@@ -50,6 +52,7 @@ class KeyReplacementIT {
             ada.put(FILES + "shared", "text").is(201);
             ada.ok("POST", "/api/drive/shares", "Space", "ada", "Path", "shared");
             ada.ok("POST", "/api/drive/account/credentials", "Name", "backup", "Kind", "access-key");
+            TestFactor.setUp(a, ada);
             admin.post("master-key/saved").is(204);
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":true");
             JoinToken oldToken = JoinToken.parse(token(a)).orElseThrow();
@@ -71,7 +74,7 @@ class KeyReplacementIT {
 
             MasterKey master = NodeKeys.read(config("a", a)).master().orElseThrow();
             assertThat(master.ring().all()).hasSize(1);
-            assertThat(a.directory().texts(SECRETS)).hasSize(3).allMatch(secret -> master.decrypt(secret).isPresent());
+            assertThat(a.directory().texts(SECRETS)).hasSize(4).allMatch(secret -> master.decrypt(secret).isPresent());
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":false");
             assertThatThrownBy(new KeyReplacement(config("c", a), List.of())::status).as("the old network key")
                     .hasMessageContaining("No server with these keys");

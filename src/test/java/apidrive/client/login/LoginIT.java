@@ -32,7 +32,9 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFactor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,20 @@ class LoginIT {
     static void stop() {
         peer.close();
         node.close();
+    }
+
+    @Test
+    void an_account_with_a_second_factor_logs_in_only_with_a_code() throws IOException {
+        List<String> codes = TestFactor.setUp(node, TestAccounts.invite(TestAccounts.administrator(node), "carla"))
+                .recoveryCodes();
+        Path file = Files.writeString(folder.resolve("password"), TestAccounts.PASSWORD);
+
+        assertThat(failure("carla", "login", node.uri(""), "--user", "carla", "--password-file", file))
+                .contains("--code");
+        ok("carla", "login", node.uri(""), "--user", "carla", "--password-file", file, "--code", codes.get(0));
+        ok("carla", "ls");
+        assertThat(failure("carla", "access-key", "a", "--login-password-file", file)).contains("--login-code");
+        ok("carla", "access-key", "a", "--login-password-file", file, "--login-code", codes.get(1));
     }
 
     @Test

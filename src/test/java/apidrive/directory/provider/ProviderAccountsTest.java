@@ -22,6 +22,7 @@ import apidrive.directory.account.Members;
 import apidrive.directory.account.PasswordSource;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.MasterKey;
 import apidrive.testing.TestDatabase;
@@ -43,7 +44,8 @@ class ProviderAccountsTest {
     private final Providers providers = new Providers(runner, new MasterKey(new byte[32]));
     private final ProviderAccounts people = new ProviderAccounts(runner);
     private final ProviderLinks links = new ProviderLinks(runner);
-    private final Passwords passwords = new Passwords(runner, Instant::now, PasswordSource.NONE);
+    private final Passwords passwords = new Passwords(runner, Instant::now, PasswordSource.NONE,
+            new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now));
     private Audit.Actor root;
 
     @BeforeEach

@@ -87,6 +87,7 @@ class RightsTableTest {
             nothing | GET storage/providers, GET /accounts/login, GET /accounts/login/{provider}
             secret  | GET /accounts/login/{provider}/complete, POST join
             secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
+            secret  | POST password-link/mail
             secret  | POST /api/admin/session, DELETE session, GET /s/{secret}/{path}, HEAD /s/{secret}/{path}
             secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
             read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
@@ -114,6 +115,8 @@ class RightsTableTest {
             session | POST account/devices, POST account/devices/check, POST account/devices/code
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | GET account/review, POST account/review/keep, POST account/review/remove
+            session | GET account/second-factor, POST account/second-factor, PUT account/second-factor
+            session | POST account/second-factor/recovery-codes, POST account/second-factor/removal, PUT account/email
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(
@@ -287,6 +290,25 @@ class RightsTableTest {
                             .isEqualTo(has.contains(row.needs().get(0)));
                 }
             });
+        }
+    }
+
+    @Test
+    void a_session_that_needs_a_second_factor_can_only_set_it_up() {
+        TestClient admin = administrator(node);
+        TestClient person = invite(admin, "without-factor");
+        admin.ok("PUT", "/api/admin/accounts/without-factor", "IsAdministrator", true);
+        admin.ok("PUT", "/api/admin/second-factor", "RequiredFor", "administrators");
+        try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none",
+                "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {
+            TestClient there = person.at(closed).with("SHARD-KEY", "wrong");
+
+            assertThat(Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
+                    .filter(row -> !row.needs().contains("secret") && !row.needs().contains("nothing"))
+                    .filter(row -> !List.of(401, 403).contains(there.status(row.method(), row.example())))
+                    .map(Row::path)).isNotEmpty().allMatch(path -> path.startsWith("account/second-factor"));
+        } finally {
+            admin.ok("PUT", "/api/admin/second-factor", "RequiredFor", "nobody");
         }
     }
 

@@ -2,10 +2,10 @@ package apidrive.api.admin.drive;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.net.URI;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.directory.mail.PasswordMail;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -43,17 +43,16 @@ public final class AccountAdminResource {
     private final Passwords passwords;
     private final Spaces spaces;
     private final DirectoryPolicy policy;
-    private final URI url;
+    private final PasswordMail mail;
 
-    /** Invitations and reset links begin with {@code url}. */
     public AccountAdminResource(Accounts accounts, Members members, Passwords passwords, Spaces spaces,
-            DirectoryPolicy policy, URI url) {
+            DirectoryPolicy policy, PasswordMail mail) {
         this.accounts = accounts;
         this.members = members;
         this.passwords = passwords;
         this.spaces = spaces;
         this.policy = policy;
-        this.url = url;
+        this.mail = mail;
     }
 
     @GET
@@ -63,6 +62,7 @@ public final class AccountAdminResource {
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())
                 .with("IsAdministrator", account.isAdministrator()).with("IsDisabled", account.isDisabled())
                 .with("HasPassword", account.hasPassword()).with("Members", account.members())
+                .with("Email", account.email().orElse(null)).with("HasSecondFactor", account.hasSecondFactor())
                 .with("CreatedAt", account.createdAt()));
         return out -> DocumentWriter.stream(all, request).write(new AdministratorAnswer(out, request));
     }
@@ -74,13 +74,16 @@ public final class AccountAdminResource {
     public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         Accounts.Draft draft = new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
-                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty());
+                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false),
+                fields.text("Email"));
+        boolean sendsMail = fields.flag("SendsMail").orElse(false);
         Audit.Actor actor = AccessFilter.actor(request);
         Document changes = PolicyResource.changes(fields.object("Policy").orElseGet(Document::new));
         Account account = policy.isClaimed() && changes.members().isEmpty() ? accounts.create(draft, actor)
                 : policy.change(changes, actor, connection -> Accounts.create(connection, draft, actor));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
-                : passwordLink(account.name(), false, request);
+                : account.email().map(email -> invite(account.name(), email, sendsMail, actor))
+                        .orElseGet(() -> passwordLink(account.name(), false, request));
     }
 
     @PUT
@@ -88,6 +91,9 @@ public final class AccountAdminResource {
     @Consumes(Format.JSON_TYPE)
     public void update(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
+        if (fields.has("Email")) {
+            accounts.setEmail(name, fields.text("Email"), AccessFilter.actor(request));
+        }
         accounts.update(name, new Accounts.Update(fields.text("DisplayName"), fields.flag("IsAdministrator"),
                 fields.flag("IsDisabled")), AccessFilter.actor(request));
     }
@@ -102,9 +108,17 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
             @Context HttpServletRequest request) {
-        Passwords.Link link = passwords.createLink(name, locksOut, AccessFilter.actor(request));
-        return new Document().with("Name", name).with("Url", url + "/account/#" + link.token().text())
-                .with("EndsAt", link.endsAt());
+        return describe(name, passwords.createLink(name, locksOut, AccessFilter.actor(request)));
+    }
+
+    /** Invites an account again. {@code Email} must be its address, so that an administrator has seen it. */
+    @POST
+    @Path("accounts/{name}/invitation")
+    @Consumes(Format.JSON_TYPE)
+    public Document inviteAgain(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(body).only("Email", "SendsMail");
+        return invite(name, Account.requireEmail(fields.required("Email")), fields.flag("SendsMail").orElse(false),
+                AccessFilter.actor(request));
     }
 
     @PUT
@@ -136,5 +150,16 @@ public final class AccountAdminResource {
             throw MALFORMED.because("Quota is missing; send null to remove the quota");
         }
         spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), AccessFilter.actor(request));
+    }
+
+    private Document invite(String name, String email, boolean sendsMail, Audit.Actor actor) {
+        Passwords.Link link = passwords.createInvitation(name, email, actor);
+        Optional<String> failure = sendsMail ? mail.sendInvitation(accounts.get(name), email, link) : Optional.empty();
+        return describe(name, link).with("SentTo", sendsMail && failure.isEmpty() ? email : null)
+                .with("MailFailure", failure.orElse(null));
+    }
+
+    private Document describe(String name, Passwords.Link link) {
+        return new Document().with("Name", name).with("Url", mail.urlOf(link)).with("EndsAt", link.endsAt());
     }
 }

@@ -35,7 +35,8 @@ record RestAuthRoutes(AuthParts parts) {
     }
 
     private Answer login(Call call) {
-        String key = InvalidField.translate(Map.of(Problem.UNAUTHENTICATED, "non_field_errors"),
+        String key = InvalidField.translate(
+                Map.of(Problem.UNAUTHENTICATED, "non_field_errors", Problem.SECOND_FACTOR, "non_field_errors"),
                 () -> new TokenRoutes(parts).signIn(call, Sessions.Kind.KEY)).secret().text();
         return withCookies(call.ok(new Document().with("key", key)), call, key, AuthHeaders.csrfToken(key));
     }
@@ -98,7 +99,7 @@ record RestAuthRoutes(AuthParts parts) {
             if (!input.text("uid").map(Users.uid(owner.requireAccount())::equals).orElse(true)) {
                 throw new InvalidField("uid", "the token belongs to another user");
             }
-            Sessions.Opened unused = parts.passwords().useLink(token, password,
+            Sessions.Opened unused = parts.passwords().useLink(token, password, Optional.empty(),
                     parts.authenticator().device(call.request(), Sessions.Kind.BROWSER));
             parts.sessions().signOut(owner.account(), unused.secret().id(),
                     parts.authenticator().actor(owner, call.request()));

@@ -3,6 +3,7 @@ package apidrive.legacy.cloudstrype.auth;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.util.List;
+import java.util.Optional;
 
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -38,12 +39,12 @@ record TokenRoutes(AuthParts parts) {
                 .with("expires_in", JwtSigner.LIFETIME.toSeconds()).with("refresh_token", session.secret().text());
     }
 
-    /** Opens a session with the name or e-mail address and the password in the body. */
+    /** Opens a session with the name or e-mail address and the password in the body; clients send no code. */
     Sessions.Opened signIn(Call call, Sessions.Kind kind) {
         call.requireSameOrigin();
         Input input = Input.of(call);
         return parts.passwords().signIn(input.required("username", "email", "name"), input.required("password"),
-                parts.authenticator().device(call.request(), kind));
+                Optional.empty(), parts.authenticator().device(call.request(), kind));
     }
 
     /** Ends the client's session, or revokes the token that it sent. */

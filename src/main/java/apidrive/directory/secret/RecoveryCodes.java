@@ -1,0 +1,26 @@
+package apidrive.directory.secret;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Codes that each replace the authenticator app once, such as {@code k7qm-2xwd-ah4p-zr5c}. */
+public final class RecoveryCodes {
+    private static final int COUNT = 10;
+    private static final int BYTES = 10;  // too many to guess, also for an attacker who has the hashes
+
+    private RecoveryCodes() {
+    }
+
+    /** Returns ten new codes. */
+    public static List<String> random() {
+        return Stream.generate(() -> Secret.randomBase32(BYTES).toLowerCase(Locale.ROOT)
+                .replaceAll("(.{4})(?!$)", "$1-")).limit(COUNT).toList();
+    }
+
+    /** Returns what is stored of a code, ignoring case and hyphens. The account is the salt. */
+    public static String hash(UUID account, String code) {
+        return Secret.hash(account + " " + code.replace("-", "").toLowerCase(Locale.ROOT));
+    }
+}
