@@ -27,6 +27,7 @@ import apidrive.client.files.RestoreCommand;
 import apidrive.client.files.RmCommand;
 import apidrive.client.files.SpacesCommand;
 import apidrive.client.files.rewind.RewindCommand;
+import apidrive.client.files.share.EditShareCommand;
 import apidrive.client.files.share.ShareCommand;
 import apidrive.client.files.share.SharesCommand;
 import apidrive.client.files.share.UnshareCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
             CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
+            EditShareCommand.class,
             AccessKeyCommand.class, StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class,
@@ -62,7 +64,8 @@ public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
             new Group("Everyday commands", "login", "ls", "cp", "sync", "mv", "rm", "restore", "share"),
-            new Group("More for files", "mkdir", "cat", "rewind", "shares", "unshare", "get", "spaces", "logout"),
+            new Group("More for files", "mkdir", "cat", "rewind", "shares", "edit-share", "unshare", "get",
+                    "spaces", "logout"),
             new Group("Keys and storage", "encryption", "access-key", "webhook", "storage", "member"),
             new Group("Server", "serve", "demo", "admin-link", "status", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),

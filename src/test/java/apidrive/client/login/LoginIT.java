@@ -294,6 +294,13 @@ class LoginIT {
         assertThat(line).contains("drive:@ada/linked", "see,read", "1 of 3", "password",
                 "ends " + Table.time(Instant.parse("2099-01-31T17:00:00Z")));
 
+        assertThat(ok("ada", "edit-share", line.split(" ")[0], "--no-password", "--ends", "never", "--max-downloads",
+                2)).contains(url, "1 of 2").doesNotContain("password", " ends ");
+        assertThat(web.get(link).text()).isEqualTo("linked");
+        assertThat(ok("ada", "shares")).contains("does not work: used up");
+        ok("ada", "edit-share", line.split(" ")[0], "--no-max-downloads");
+        web.get(link).is(200);
+
         ok("ada", "unshare", line.split(" ")[0]);
 
         assertThat(web.get(link, "Authorization", basic).status()).isEqualTo(404);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
@@ -55,7 +56,15 @@ public final class SharesCommand extends Subcommand {
         return Table.printable(new DrivePath(share.text("Space"), share.text("Path").orElse("")).toString());
     }
 
-    private static String line(Document share) {
+    /** Returns the route of the share with this id. Throws CommandFailure if that is no id. */
+    static String route(String id) {
+        if (!id.matches("[\\w-]+")) {
+            throw new CommandFailure(ExitCode.FAILED, "'" + id + "' is not an id; apidrive shares lists the ids");
+        }
+        return "shares/" + id;
+    }
+
+    static String line(Document share) {
         List<?> rights = share.get("Rights", List.class).orElse(List.of());
         String recipient = share.text("With").map(name -> "with " + name).orElse(Table.value(share, "Kind"));
         if (Table.value(share, "Kind").equals("bucket")) {

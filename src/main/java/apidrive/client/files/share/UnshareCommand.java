@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-import apidrive.client.cli.CommandFailure;
-import apidrive.client.cli.ExitCode;
 import apidrive.client.files.DriveOptions;
 import apidrive.client.http.NodeQuery;
 import picocli.CommandLine.Command;
@@ -25,11 +23,6 @@ public final class UnshareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         NodeQuery query = drive.authenticated();
-        return drive.forEach(ids, id -> {
-            if (!id.matches("[\\w-]+")) {
-                throw new CommandFailure(ExitCode.FAILED, "'" + id + "' is not an id; apidrive shares lists the ids");
-            }
-            query.delete(drive.server().api("shares/" + id), Map.of());
-        });
+        return drive.forEach(ids, id -> query.delete(drive.server().api(SharesCommand.route(id)), Map.of()));
     }
 }

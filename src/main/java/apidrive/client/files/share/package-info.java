@@ -1,2 +1,2 @@
-/** The commands that create, list and delete shares. */
+/** The commands that create, change, list and delete shares. */
 package apidrive.client.files.share;
