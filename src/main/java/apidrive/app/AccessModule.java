@@ -10,6 +10,7 @@ import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
 import apidrive.api.accounts.EncryptionResource;
+import apidrive.api.accounts.NewsResource;
 import apidrive.api.accounts.ReviewResource;
 import apidrive.api.accounts.SecondFactorResource;
 import apidrive.api.accounts.ShareResource;
@@ -50,6 +51,7 @@ import apidrive.directory.listing.Search;
 import apidrive.directory.log.RecentFiles;
 import apidrive.directory.mail.MailStatus;
 import apidrive.directory.mail.PasswordMail;
+import apidrive.directory.news.Notifications;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.policy.Policies;
@@ -143,6 +145,11 @@ final class AccessModule implements AutoCloseable {
         return policy.policies();
     }
 
+    /** Is empty if the node has no mail server. */
+    Optional<Mailer> mailer() {
+        return mailer;
+    }
+
     Search search() {
         return search;
     }
@@ -188,6 +195,7 @@ final class AccessModule implements AutoCloseable {
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
                         new Recipients(database), policies(), config.url(), clock),
+                new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
                 new SearchResource(authenticator, search),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 policy.resource(),

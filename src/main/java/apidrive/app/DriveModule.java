@@ -51,6 +51,7 @@ import apidrive.directory.log.AdministratorReads;
 import apidrive.directory.log.ChangeFeed;
 import apidrive.directory.log.FoldJob;
 import apidrive.directory.log.LogSearch;
+import apidrive.directory.news.NewsMailJob;
 import apidrive.directory.owner.PublicLimit;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.rewind.RewindJob;
@@ -169,6 +170,8 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));
+        access.mailer().ifPresent(mailer ->
+                jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, mailer, config.url())));
         jobs.add(inline);
         jobs.addAll(hifadhi.jobs());
         this.receivers =

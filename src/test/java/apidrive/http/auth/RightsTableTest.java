@@ -101,6 +101,7 @@ class RightsTableTest {
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET shares/rules, PATCH shares/{id}
+            session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
             account | GET recent, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key

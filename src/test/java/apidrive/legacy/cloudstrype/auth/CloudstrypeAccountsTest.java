@@ -79,6 +79,11 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
+    void a_node_with_a_mail_server_runs_the_job_for_news() {
+        assertThat(admin.read("/api/admin/jobs")).contains("news-mail");
+    }
+
+    @Test
     void registers_an_ordinary_account_with_a_free_name() {
         Map<String, String> user = expect(stranger, 201, "PUT /api/auth/user/", "email", "Ada@Other.example",
                 "password", PASSWORD, "full_name", "Ada of Lovelace", "is_admin", "true");

@@ -1,0 +1,88 @@
+package apidrive.api.accounts;
+
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.news.News;
+import apidrive.directory.news.Notifications;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** What is new for the caller, and which of that it wants by e-mail. */
+@Path("/api/drive/account")
+@Produces(Format.JSON_TYPE)
+public final class NewsResource {
+    private final Authenticator authenticator;
+    private final Notifications notifications;
+    private final Accounts accounts;
+    private final boolean hasMailServer;
+
+    public NewsResource(Authenticator authenticator, Notifications notifications, Accounts accounts,
+            boolean hasMailServer) {
+        this.authenticator = authenticator;
+        this.notifications = notifications;
+        this.accounts = accounts;
+        this.hasMailServer = hasMailServer;
+    }
+
+    @GET
+    @Path("news")
+    public Document news(@Context HttpServletRequest request) {
+        Notifications.Unseen unseen = notifications.unseen(person(request));
+        return new Document().with("Until", unseen.until().toString())
+                .with("Shares", unseen.news().shares().stream()
+                        .map(share -> ShareDocuments.share(share, Optional.empty())).toList())
+                .with("Arrivals", unseen.news().arrivals().stream().map(NewsResource::describe).toList());
+    }
+
+    @POST
+    @Path("news/seen")
+    @Consumes(Format.JSON_TYPE)
+    public void markSeen(Document body, @Context HttpServletRequest request) {
+        UUID person = person(request);
+        notifications.markSeen(person, Fields.time("Until", new Fields(body).only("Until").required("Until")));
+    }
+
+    @GET
+    @Path("notifications")
+    public Document choice(@Context HttpServletRequest request) {
+        UUID person = person(request);
+        Notifications.Choice choice = notifications.choice(person);
+        return new Document().with("MailsShares", choice.mailsShares()).with("MailsFiles", choice.mailsFiles())
+                .with("Email", accounts.findById(person).flatMap(Account::email).orElse(null))
+                .with("HasMailServer", hasMailServer);
+    }
+
+    /** Changes the members that the body has. */
+    @PUT
+    @Path("notifications")
+    @Consumes(Format.JSON_TYPE)
+    public void choose(Document body, @Context HttpServletRequest request) {
+        UUID person = person(request);
+        Fields fields = new Fields(body).only("MailsShares", "MailsFiles");
+        Notifications.Choice old = notifications.choice(person);
+        notifications.choose(person, new Notifications.Choice(fields.flag("MailsShares").orElse(old.mailsShares()),
+                fields.flag("MailsFiles").orElse(old.mailsFiles())));
+    }
+
+    private UUID person(HttpServletRequest request) {
+        return authenticator.requireSession(request).requireAccount();
+    }
+
+    private static Document describe(News.Arrival arrival) {
+        return new Document().with("Space", arrival.folder().space()).with("Path", arrival.folder().toString())
+                .with("Files", arrival.files()).with("Senders", arrival.senders()).with("At", arrival.at());
+    }
+}
