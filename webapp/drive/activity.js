@@ -106,7 +106,10 @@ function actorOf({ Actor, Detail }) {
   if (Actor === null || Actor === 'everybody') {
     return 'Someone';
   }
-  return Actor.startsWith('link ') ? 'Someone with a link' : Actor;
+  if (Actor.startsWith('link ')) {
+    return Detail ? `“${Detail}”, with a link,` : 'Someone with a link'; // the detail is the name that was given
+  }
+  return Actor;
 }
 
 function moved(it, { from, to }) {

@@ -1,6 +1,6 @@
 // The panel beside the list: who can open a file or folder, its versions and its checksums.
 
-import { isFolder, subjectOf, termsOf } from '../shared/shares.js';
+import { badgeOf, isActive, isFolder, subjectOf, termsOf } from '../shared/shares.js';
 import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
 import { bytes, exactTime, plural, sentence } from '../shared/format.js';
@@ -81,12 +81,12 @@ const heading = (item) => el('div', { class: 'heading' }, el('h2', {}, item.Name
 
 function access(item) {
   const shares = (isOwn(item) ? account.shares : account.received).filter((one) => contains(one, item));
-  const shareLine = (one) => line(subjectOf(one),
+  const shareLine = (one) => line([subjectOf(one), ' ', badgeOf(one)],
     termsOf(one) + (isSame(one, item) ? '' : ` · set on the folder “${titleOf(one)}”`),
-    one.Url && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
+    one.Url && isActive(one) && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
   return [el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
     mayShare(item) && button('Share', () => share(item))),
-  ...foldedList([line(ownerOf(item, shares.length > 0)), ...shares.map(shareLine)], 1 + SHARES_SHOWN)];
+  ...foldedList([line(ownerOf(item, shares.some(isActive))), ...shares.map(shareLine)], 1 + SHARES_SHOWN)];
 }
 
 function ownerOf(item, isShared) {
@@ -109,7 +109,7 @@ function versionList(file, all) {
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
   return [el('h3', {}, 'Versions'), ...foldedList(all.sort((one, other) => other.Version - one.Version)
     .map((entry, index) => line(timeOf(entry.StoredAt),
-      [entry.ModifiedBy, bytes(entry.Size), index === 0 && 'current',
+      [entry.ModifiedBy, entry.SentBy && `sent by “${entry.SentBy}”`, bytes(entry.Size), index === 0 && 'current',
         lockTerms(entry) && `locked ${lockTerms(entry)}`].filter(Boolean).join(' · '),
       ...index > 0 && may('read', file) ? buttons(entry.Version, lockTerms(entry)) : [])), VERSIONS_SHOWN)];
 }

@@ -18,6 +18,7 @@ import { createFolder, deleteForever, restore, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from './menu.js';
+import { setUpNews } from './news.js';
 import { openRewind } from './rewind/dialog.js';
 import { grouped, membersOf } from './trash-groups.js';
 
@@ -29,6 +30,7 @@ export function setUpFrame(session) {
   const page = (label, picture, url) => ({ label, icon: picture, run: () => location.assign(url) });
   const leave = () => signOut().then(() => location.replace('../account/'),
     (failure) => toast(`You are still signed in. ${sentence(failure.message)}`, { stays: true }));
+  setUpNews();
   byId('open-side').append(icon('menu'));
   byId('places').addEventListener('click', () => byId('side').togglePopover(false));
   byId('me').append(faceTile(name));
@@ -36,6 +38,7 @@ export function setUpFrame(session) {
     page('Account and password', 'lock', '../account/#security'),
     page('Devices', 'screen', '../account/#devices'),
     page('Apps and keys', 'key', '../account/#apps'),
+    page('Notifications', 'bell', '../account/#notifications'),
     ...session.IsAdministrator ? [page('Administration', 'server', '../admin/')] : [],
     page('Documentation', 'info', '../docs/'),
   ], [{ label: 'Sign out', icon: 'out', run: leave }]]));

@@ -3,7 +3,7 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
-import { isBucket, isFolder, subjectOf } from '../shared/shares.js';
+import { isActive, isBucket, isFolder, subjectOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
@@ -19,16 +19,19 @@ const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
 const WAS_IN = {
   title: 'Was in',
-  text: (item) => [item.IsMoved && 'Moved', item.IsPartial && 'Incomplete', locationOf(item)].filter(Boolean)
-    .join(' · '),
+  text: (item) => [item.IsMoved && 'Moved', item.IsPartial && 'Incomplete', locationOf(item), deleterOf(item)]
+    .filter(Boolean).join(' · '),
 };
 const SHARED_WITH = {
   title: 'Shared with',
   text: (item) => {
-    const shares = sharesOf(item);
+    const shares = sharesOf(item).filter(isActive);
     const people = shares.filter((share) => share.Kind !== 'link').map(subjectOf);
     const links = shares.length - people.length;
-    return distinct(links > 0 ? [...people, plural(links, 'link')] : people);
+    const ended = sharesOf(item).filter(({ State }) => ['ended', 'used-up'].includes(State)).length;
+    const stopped = sharesOf(item).length - shares.length - ended;
+    return distinct([...people, links > 0 && plural(links, 'link'), ended > 0 && plural(ended, 'ended share'),
+      stopped > 0 && `${plural(stopped, 'share')} not working`].filter(Boolean));
   },
   icon: (item) => (sharesOf(item).some((share) => share.Kind === 'link') ? 'link' : 'people'),
 };
@@ -37,6 +40,12 @@ const SHARED_BY = {
   text: (item) => distinct(account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy)),
 };
 const VIEWS = new Map(Object.entries({ files, past, search, recent, received, shared, trash }));
+
+/** The items of a group have one deleter. */
+function deleterOf(item) {
+  const { DeletedBy } = item.members?.[0] ?? item;
+  return DeletedBy && DeletedBy !== account.name && `by ${DeletedBy.startsWith('link ') ? 'a link' : DeletedBy}`;
+}
 
 const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));
 const distinct = (texts) => [...new Set(texts)].join(', ');
@@ -97,7 +106,7 @@ function audienceOf(folder) {
     return 'Everyone who can use this server can open these files.';
   }
   const shares = account.shares.filter((share) => contains(share, folder) && share.Rights.includes('see')
-    && !(isBucket(share) && share.With === null));
+    && isActive(share) && !(isBucket(share) && share.With === null));
   return shares.length > 0 && `Shared with ${distinct(shares.map(subjectOf)).toLowerCase()}`;
 }
 

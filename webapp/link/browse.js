@@ -16,7 +16,7 @@ import { isFragile } from '../shared/names.js';
 import { empty, head, pageCard, paged, row } from '../shared/parts.js';
 import { bytes, date, plural } from '../shared/format.js';
 import { preview } from '../shared/preview.js';
-import { uploader } from './uploader.js';
+import { senderField, uploader } from './uploader.js';
 
 const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;
 const MAX_PICTURE_BYTES = 8_000_000; // of a picture that the grid loads whole because it has no thumbnail
@@ -51,7 +51,7 @@ function dropZone(source) {
   return [el('section', { class: 'drop' }, icon('upload'),
     el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
     el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '),
-      `They go to the folder “${source.name}”.`), el('div', { class: 'actions' }, chooser)),
+      `They go to the folder “${source.name}”.`), senderField(), el('div', { class: 'actions' }, chooser)),
   el('p', { class: 'note' }, dotted('You can add files, but not see what is in the folder', source.about)), uploads];
 }
 

@@ -4,7 +4,7 @@ import { el } from '../shared/dom.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
 import { FileUpload } from '../shared/transfer/file-upload.js';
 import { bytes, sentence } from '../shared/format.js';
-import { button } from '../shared/forms.js';
+import { button, field } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';
 import { pathWarning } from '../shared/names.js';
 import { Row } from '../shared/transfer/row.js';
@@ -22,6 +22,7 @@ const MESSAGES = {
 const lists = new Map(); // the rows of uploads, by the URL of their folder
 const receivers = new WeakMap(); // upload handlers, by the file input of their folder
 const mayResume = loadSession().then(mayUpload, () => false);
+let sender = null; // the field with the name of the person, once a page asks for it
 let queue = [];
 let running = 0;
 
@@ -31,6 +32,15 @@ addEventListener('beforeunload', (event) => {
     event.preventDefault();
   }
 });
+
+/** Returns the field that asks who is sending. From now on, files wait until it has a name. */
+export function senderField() {
+  sender ??= field('Your name', { name: 'sender', required: true, maxlength: 64, pattern: '.*\\S.*',
+    autocomplete: 'name', change: advance }, 'The owner of the folder sees it with your files.');
+  return sender;
+}
+
+const hasSender = () => sender?.control.reportValidity() ?? true;
 
 /**
  * Returns {chooser, uploads}: the elements that choose files for the folder at `url`, and the list of its uploads. If
@@ -50,8 +60,8 @@ export function uploader(url, rights, label, onAdded) {
   lists.set(url, list);
   receivers.set(input, receive);
   return {
-    chooser: [button(label, () => input.click(), rights.includes('read') ? '' : 'primary'), input,
-      ...isFolder ? [button('Add a folder', () => folderInput.click()), folderInput] : []],
+    chooser: [button(label, () => hasSender() && input.click(), rights.includes('read') ? '' : 'primary'), input,
+      ...isFolder ? [button('Add a folder', () => hasSender() && folderInput.click()), folderInput] : []],
     uploads: el('section', { class: 'added' }, el('h2', {}, 'Added by you'), list),
   };
 }
@@ -69,7 +79,7 @@ function enqueue(upload) {
 
 async function advance() {
   const isResumable = await mayResume;
-  while (running < MAX_CONCURRENT && queue.length > 0) {
+  while (running < MAX_CONCURRENT && queue.length > 0 && hasSender()) {
     start(queue.shift(), isResumable);
   }
 }
@@ -77,7 +87,8 @@ async function advance() {
 async function start(upload, isResumable) {
   const { url, keepsBoth, row } = upload;
   running++;
-  upload.transfer = new FileUpload(upload, { url, keepsBoth, mayResume: isResumable },
+  upload.transfer = new FileUpload(upload,
+    { url, keepsBoth, mayResume: isResumable, sender: sender?.control.value },
     ({ done, waiting }) => row.advance(done, waiting));
   row.advance(0, null);
   await upload.transfer.run().then(() => finish(upload),

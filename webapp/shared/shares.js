@@ -1,13 +1,23 @@
 // Formats the shares that the API lists as texts and rows.
 
 import { copyWithFeedback } from './copy.js';
+import { el } from './dom.js';
 import { confirmAction, button, iconButton } from './forms.js';
 import { drive, encodePath, send } from './http.js';
 import { fileTile, folderTile } from './icons.js';
-import { plural, until } from './format.js';
+import { exactTime, plural, until } from './format.js';
 
 const VERBS = { see: 'see', read: 'download', add: 'add', change: 'change', delete: 'delete' };
 const AUDIENCES = new Map([['everybody', 'Anyone'], ['all accounts', 'All accounts'], [null, 'S3 clients']]);
+/** The badge and the explanation of each state in which a share gives no access. */
+const PROBLEMS = {
+  suspended: ['Suspended', () => 'suspended until it is reviewed'],
+  ended: ['Ended', ({ EndsAt }) => `ended on ${exactTime(EndsAt)}`],
+  'used-up': ['Ended', ({ MaxDownloads }) => `has reached its limit of ${plural(MaxDownloads, 'download')}`],
+  'in-trash': ['Not working', () => 'in the trash'],
+  disabled: ['Not working', ({ Kind, With, CreatedBy }) =>
+    `the account of ${Kind === 'link' ? CreatedBy : With} is disabled`],
+};
 const list = new Intl.ListFormat('en-GB');
 
 export const isFolder = ({ Path }) => Path === '' || Path.endsWith('/');
@@ -24,10 +34,18 @@ export const isBucket = ({ Kind }) => Kind === 'bucket';
 export const subjectOf = (share) => (isBucket(share) ? AUDIENCES.get(share.With) ?? share.With
   : { link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind] ?? share.With);
 
+export const isActive = ({ State }) => State === 'active';
+
+/** Marks a share that does not work, or a link that does not meet the rules; false for all others. */
+export function badgeOf(share) {
+  return isActive(share) ? share.BreaksRules && el('span', { class: 'badge warn' }, 'Breaks the rules')
+    : el('span', { class: 'badge' }, PROBLEMS[share.State][0]);
+}
+
 /** Describes a share, for example "can see and download · until 12 Jan · with password". */
 export function termsOf(share) {
-  if (share.State === 'suspended') {
-    return 'suspended until it is reviewed';
+  if (!isActive(share)) {
+    return PROBLEMS[share.State][1](share);
   }
   const verbs = Object.keys(VERBS).filter((right) => share.Rights.includes(right)).map((right) => VERBS[right]);
   if (isBucket(share)) {
@@ -52,7 +70,8 @@ export function actionsOf(share, onDeleted) {
   }[share.Kind] ?? ['Stop sharing', `“${name}” will no longer be shared with ${share.With ?? 'everyone'}.`];
   const remove = () => send('DELETE', drive(`shares/${share.Id}`)).then(onDeleted);
   return [
-    share.Url && button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),
+    share.Url && isActive(share)
+      && button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),
     iconButton('delete', label, name, () => confirmAction(`${label}?`, `${text} No file is deleted.`, label, remove)),
   ];
 }

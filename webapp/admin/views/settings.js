@@ -1,5 +1,6 @@
 // All that an administrator sets. The sections stand in the order of their tabs.
 
+import { links } from './settings/links.js';
 import { mail } from './settings/mail.js';
 import { rules } from './settings/rules.js';
 import { secondFactor } from './settings/second-factor.js';
@@ -11,6 +12,7 @@ export const settings = {
   icon: 'settings',
   sections: {
     rules,
+    links,
     'second-factor': secondFactor,
     mail,
     tokens,

@@ -1,6 +1,6 @@
 // The shares of all people.
 
-import { actionsOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
+import { actionsOf, badgeOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
 import { encodePath } from '../../shared/http.js';
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
@@ -12,7 +12,7 @@ export const shares = {
   async show(view, { attempt, notify }) {
     let all = [];
     let next = null;
-    const label = 'Search by file, folder or person';
+    const label = 'Search by file, folder, person or state';
     const search = el('input', { type: 'search', placeholder: label, 'aria-label': label, input: () => draw() });
     const box = el('div');
     const load = async () => {
@@ -29,12 +29,13 @@ export const shares = {
     };
     const draw = () => {
       const text = search.value.trim().toLowerCase();
-      const matches = (share) =>
-        `${share.Space}/${share.Path} ${subjectOf(share)} ${share.CreatedBy}`.toLowerCase().includes(text);
+      const matches = (share) => [`${share.Space}/${share.Path}`, subjectOf(share), share.CreatedBy,
+        badgeOf(share).textContent].join(' ').toLowerCase().includes(text);
       search.hidden = all.length === 0;
       box.replaceChildren(table('Shares', [
         { title: 'Name', cell: nameCell },
-        { title: 'Shared with', cell: (share) => [subjectOf(share), el('p', { class: 'hint' }, termsOf(share))] },
+        { title: 'Shared with', cell: (share) =>
+          [subjectOf(share), ' ', badgeOf(share), el('p', { class: 'hint' }, termsOf(share))] },
         { title: 'By', cell: (share) => share.CreatedBy },
         { title: 'Created', kind: 'nowrap', cell: (share) => date(share.CreatedAt) },
         { title: 'Actions', spoken: true, kind: 'actions', cell: (share) => actionsOf(share, onDeleted(share)) },
@@ -45,7 +46,8 @@ export const shares = {
         el('button', { class: 'quiet', type: 'button', click: () => attempt(load) }, 'Load more')));
     };
     await load();
-    view.replaceChildren(head('Shares', 'Links and other shares of all people'), card('', search, box));
+    view.replaceChildren(head('Shares', 'Links and other shares of all people. Ended ones are deleted after 30 days'),
+      card('', search, box));
   },
 };
 

@@ -46,6 +46,7 @@ export class FileUpload {
    *   isPublic   whether files are stored there without encryption
    *   mayResume  whether the server takes resumable uploads from this browser
    *   keepsBoth  whether to choose a numbered name if another file has the name, instead of failing with 412
+   *   sender     the name that the user of a link has given, if any
    *   encrypt    in an encrypted space, {file, path}: functions that return what the server gets
    */
   constructor(item, target, onProgress) {
@@ -163,7 +164,8 @@ export class FileUpload {
 
   async #send(method, query, headers = {}, body = null, options = {}) {
     const url = this.#target.url + encodePath(await this.#storedPath(this.path)) + query;
-    const request = await transmit(method, url, { Accept: 'application/json', ...headers }, body,
+    const sender = this.#target.sender && { 'Apidrive-Sender': encodeURIComponent(this.#target.sender) };
+    const request = await transmit(method, url, { Accept: 'application/json', ...sender, ...headers }, body,
       { signal: this.#gate.signal, ...options });
     if (TRANSIENT.includes(request.status)) {
       throw new TransientError(request.status === 429 ? 'the server is busy' : 'the server is not available',

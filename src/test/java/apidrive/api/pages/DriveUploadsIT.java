@@ -148,6 +148,7 @@ class DriveUploadsIT extends PageFixture {
             browser.driver.manage().deleteAllCookies();
             browser.clearLogsAndOpen(proxy.uri(link));
             proxy.throttle(4_000_000);
+            browser.type("sender", "Guest");
             browser.find("#folder-input").sendKeys(clips.toString());
             browser.await("half of the file", () -> proxy.sent() > 4_000_000);
 

@@ -77,9 +77,13 @@ final class PageBrowser extends Browser {
         }
     }
 
-    /** Chooses files in the field that {@code input} selects. Later calls refer to the newest row of its list. */
+    /**
+     * Chooses files in the field that {@code input} selects, as "Guest" if the page asks for a name. Later calls refer
+     * to the newest row of its list.
+     */
     void choose(String input, Path... files) {
         list = input.equals("#share-input") ? "#upload-rows" : "#chunk-rows";
+        driver.executeScript("const name = document.querySelector('[name=sender]'); if (name) name.value ||= 'Guest'");
         find(input).sendKeys(Arrays.stream(files).map(file -> file.toAbsolutePath().toString())
                 .collect(Collectors.joining("\n")));
     }

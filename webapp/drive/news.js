@@ -1,0 +1,51 @@
+// The button in the top bar that counts new shares and the files that have arrived through links, and its dialog.
+
+import { el } from '../shared/dom.js';
+import { date, plural } from '../shared/format.js';
+import { openDialog } from '../shared/forms.js';
+import { drive, send } from '../shared/http.js';
+import { icon } from '../shared/icons.js';
+import { row } from '../shared/parts.js';
+import { isFolder, nameOf, tileOf } from '../shared/shares.js';
+import { folderHash } from './address.js';
+
+const INTERVAL = 60_000; // ms between two requests of a page that is in view
+const bell = document.getElementById('news');
+let news;
+
+export function setUpNews() {
+  bell.addEventListener('click', openNews);
+  document.addEventListener('visibilitychange', load);
+  setInterval(load, INTERVAL);
+  load();
+}
+
+async function load() {
+  const found = !document.hidden && await send('GET', drive('account/news')).catch(() => null);
+  if (found) {
+    news = found;
+    const count = news.Shares.length + news.Arrivals.length;
+    bell.replaceChildren(icon('bell'), el('span', {}, count));
+    bell.ariaLabel = `News: ${count}`;
+    bell.hidden = count === 0;
+  }
+}
+
+async function openNews() {
+  const { Shares, Arrivals, Until } = news;
+  const dialog = openDialog('News');
+  const items = [
+    ...Shares.map((share) => ({ ...share, At: share.CreatedAt, about: `${share.CreatedBy} shared this with you`,
+      href: isFolder(share) ? folderHash(share) : '#received' })),
+    ...Arrivals.map((arrival) => ({ ...arrival, about: aboutArrival(arrival), href: folderHash(arrival) })),
+  ].sort((one, other) => new Date(other.At) - new Date(one.At));
+  dialog.show(el('ul', { class: 'rows shares', click: ({ target }) => target.closest('a') && dialog.close() },
+    items.map((item) => row({ tile: tileOf(item), name: nameOf(item), href: item.href,
+      about: `${item.about} · ${date(item.At)}` }))));
+  await send('POST', drive('account/news/seen'), { Until }).catch(() => {}); // then they appear again
+  await dialog.closed;
+  await load();
+}
+
+const aboutArrival = ({ Files, Senders }) => `${plural(Files, 'file')} arrived `
+  + (Senders.length > 0 ? `from ${Senders.map((name) => `“${name}”`).join(', ')}` : 'through a link');

@@ -1,0 +1,115 @@
+// The fields with which a share is created or changed, and the members of the API that their values stand for. `rules`
+// is what administrators demand of links, or NO_RULES. `share` is the share that is being changed, if any.
+
+import { el } from '../shared/dom.js';
+import { plural, until } from '../shared/format.js';
+import { VERBATIM, endField, endsAt, field, option } from '../shared/forms.js';
+import { isFolder } from '../shared/shares.js';
+
+export const NO_RULES = { LinksNeedPassword: false, MaxLinkDays: null };
+
+const READ = ['see read', 'See and download'];
+const ADD = ['see read add', 'See, download and add files'];
+const EDIT = ['see read add change delete', 'See, download, add, change and delete'];
+const CHANGE = ['see read change', 'See, download and change'];
+const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
+const CUSTOM = ['custom', 'Custom rights'];
+const RIGHTS = { see: 'See', read: 'Download', add: 'Add', change: 'Change', delete: 'Delete' };
+const ON_DATE = 'date';
+const UNCHANGED = 'unchanged';
+
+/** The field `rights`, and one checkbox per right. The checkboxes appear when the last option is chosen. */
+export function rightsField(legend, target, granted = READ[0].split(' ')) {
+  const choices = isFolder(target) ? [READ, ADD, EDIT, COLLECT, CUSTOM] : [READ, CHANGE, CUSTOM];
+  const text = Object.keys(RIGHTS).filter((name) => granted.includes(name)).join(' ');
+  const chosen = choices.find(([value]) => value === text) ?? CUSTOM;
+  const ticked = chosen === CUSTOM ? granted : ['see'];
+  const boxes = el('div', { class: 'single-rights' },
+    Object.entries(RIGHTS).filter(([name]) => name !== 'add' || isFolder(target))
+      .map(([name, label]) => option(label, { type: 'checkbox', name, checked: ticked.includes(name) })));
+  const update = () => {
+    const { elements } = fields;
+    boxes.hidden = fields.querySelector('[name=rights]:checked').value !== CUSTOM[0];
+    elements.see.disabled = ['read', 'change', 'delete'].some((name) => elements[name].checked); // these imply see
+    elements.see.checked ||= elements.see.disabled;
+  };
+  const fields = el('fieldset', { change: update }, el('legend', {}, legend), choices.map(([value, label, hint]) =>
+    option(label, { type: 'radio', name: 'rights', value, checked: value === chosen[0] }, hint)), boxes);
+  update();
+  return fields;
+}
+
+export const chosenRights = (values) => (values.rights === CUSTOM[0]
+  ? Object.keys(RIGHTS).filter((name) => values[name]) : values.rights.split(' '));
+
+/** The field `days`, and the field `date`, which appears when the last option of `days` is chosen. */
+export function endFields({ MaxLinkDays: most }, share) {
+  const days = endField();
+  const choices = days.control;
+  const date = field('Last day',
+    { name: 'date', type: 'date', required: true, min: isoDay(Date.now()), max: most && isoDay(endsAt(most)) });
+  if (most) {
+    [...choices.options].filter(({ value }) => !value || Number(value) >= most).forEach((one) => one.remove());
+    choices.append(el('option', { value: most }, `In ${plural(most, 'day')}`));
+    choices.value = most;
+  }
+  if (share?.EndsAt && share.State !== 'ended') {
+    choices.prepend(el('option', { value: UNCHANGED }, until(share.EndsAt).replace('until', 'Still')));
+    choices.value = UNCHANGED;
+  } else if (share?.EndsAt && !most) {
+    choices.value = 7;
+  }
+  choices.append(el('option', { value: ON_DATE }, 'On a date'));
+  const update = () => {
+    date.hidden = choices.value !== ON_DATE;
+    date.control.disabled = date.hidden;
+  };
+  days.addEventListener('change', update);
+  update();
+  return [days, date];
+}
+
+/** A time, null for no end, or undefined if the end stays as it is. */
+export function chosenEnd({ days, date }) {
+  if (days === UNCHANGED) {
+    return undefined;
+  }
+  return days === ON_DATE ? new Date(`${date}T23:59:59`).toISOString() : endsAt(days) ?? null;
+}
+
+/** The password, end and download limit of a link. */
+export function linkFields(rules, share) {
+  const { HasPassword = false, MaxDownloads, Downloads = 0 } = share ?? {};
+  const required = rules.LinksNeedPassword && !HasPassword;
+  const placeholder = HasPassword ? 'Unchanged' : 'None';
+  const demands = [rules.LinksNeedPassword && 'have a password',
+    rules.MaxLinkDays && `end within ${plural(rules.MaxLinkDays, 'day')}`].filter(Boolean);
+  return [
+    el('div', { class: 'columns' },
+      field(HasPassword ? 'New password' : 'Password',
+        { name: 'password', required, placeholder: required ? 'Required' : placeholder, ...VERBATIM }),
+      endFields(rules, share),
+      field('Download limit',
+        { name: 'limit', type: 'number', min: Math.max(1, Downloads), value: MaxDownloads, placeholder: 'No limit' })),
+    HasPassword && !rules.LinksNeedPassword && option('Remove the password', { type: 'checkbox', name: 'open' }),
+    demands.length > 0 && el('p', { class: 'soft' }, `On this drive, links must ${demands.join(' and ')}.`),
+  ].filter(Boolean);
+}
+
+/** The members for linkFields. */
+export const chosenTerms = (values) => ({
+  Password: values.password || (values.open ? null : undefined),
+  MaxDownloads: values.limit && chosenRights(values).includes('read') ? Number(values.limit) : null,
+});
+
+/** Shows the download limit in a form with linkFields only while the rights allow downloads. Returns the form. */
+export function withLimitForDownloads(form) {
+  const update = () => {
+    form.elements.limit.parentNode.hidden = !chosenRights(Object.fromEntries(new FormData(form))).includes('read');
+  };
+  form.addEventListener('change', update);
+  update();
+  return form;
+}
+
+const isoDay = (at) => new Date(at).toLocaleDateString('sv'); // Swedish dates are ISO 8601
