@@ -27,7 +27,7 @@ COMMENT ON COLUMN directory.account.display_name IS 'Name that other people see'
 COMMENT ON COLUMN directory.account.email IS 'Address for signing in and for reset links, in lower case; not verified';
 COMMENT ON COLUMN directory.account.is_group IS 'Whether this is a group, which has members and cannot sign in';
 COMMENT ON COLUMN directory.account.is_administrator IS 'Whether the account may do everything';
-COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
+COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links in its own space are refused';
 COMMENT ON COLUMN directory.account.is_paused IS
     'Whether its credentials are refused until it signs in through its identity provider again';
 COMMENT ON COLUMN directory.account.created_at IS 'When the account was created';

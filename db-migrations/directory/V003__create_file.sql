@@ -319,7 +319,8 @@ CREATE TABLE directory.right (
     space        integer          NOT NULL,
     entry        bigint           NOT NULL,
     subject      text COLLATE "C" NOT NULL
-        CHECK (subject ~ '^(everybody|protocol|bucket|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
+        CHECK (subject ~ '^(everybody|protocol|bucket|(secret|link) [0-9a-f]{64}|address \S+)$'
+               OR subject ~ '^(account|editor) [0-9a-f-]{36}$'),
     is_recursive boolean          NOT NULL,
     may_see      boolean          NOT NULL,
     may_read     boolean          NOT NULL,
@@ -340,6 +341,7 @@ COMMENT ON COLUMN directory.right.space IS 'Space that contains the entry';
 COMMENT ON COLUMN directory.right.entry IS 'Number of the entry';
 COMMENT ON COLUMN directory.right.subject IS
     'everybody, protocol (SOS and dtfc clients), account ID, address CIDR, link SHA-256, or secret SHA-256 (uploader); '
+    'editor ID (the editors and managers of a group); '
     'or bucket, which gives nothing and marks a bucket that is open to others';
 COMMENT ON COLUMN directory.right.is_recursive IS
     'Whether the right applies to the folder and everything in it; false: only to the entry itself';
@@ -379,7 +381,8 @@ COMMENT ON COLUMN directory.share.space IS 'Space that contains the entry';
 COMMENT ON COLUMN directory.share.entry IS 'Number of the shared file or folder';
 COMMENT ON COLUMN directory.share.subject IS 'Subject of the right';
 COMMENT ON COLUMN directory.share.id IS 'Random id, by which clients delete the share';
-COMMENT ON COLUMN directory.share.creator IS 'Account that created the share; null: an administrator''s token';
+COMMENT ON COLUMN directory.share.creator IS
+    'Account that created the share, or the group that has inherited it; null: an administrator''s token';
 COMMENT ON COLUMN directory.share.created_at IS 'When the share was created';
 COMMENT ON COLUMN directory.share.former_end IS
     'The end, or infinity, before the file was last moved onto another; a save by renaming restores it';

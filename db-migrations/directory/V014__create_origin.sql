@@ -4,7 +4,7 @@ CREATE TABLE directory.origin (
     number          bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     kind            text        NOT NULL CHECK (kind IN ('share', 'store', 'storage-policy', 'settings', 'application',
         'email', 'token', 'encryption-key', 'account', 'administrator', 'member', 'join-token', 'webhook',
-        'lifecycle', 'object-lock', 'provider')),
+        'lifecycle', 'object-lock', 'provider', 'role')),
     target          uuid        NOT NULL,
     space           integer     REFERENCES directory.space ON DELETE CASCADE,
     account         uuid        REFERENCES directory.account ON DELETE SET NULL,
@@ -26,8 +26,8 @@ CREATE TABLE directory.origin (
         REFERENCES directory.credential ON DELETE CASCADE,
     webhook         uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'webhook' THEN target END) STORED,
     person          uuid        GENERATED ALWAYS AS (
-        CASE WHEN kind IN ('email', 'encryption-key', 'account', 'administrator', 'member') THEN target END) STORED
-        REFERENCES directory.account ON DELETE CASCADE,
+        CASE WHEN kind IN ('email', 'encryption-key', 'account', 'administrator', 'member', 'role') THEN target END)
+        STORED REFERENCES directory.account ON DELETE CASCADE,
     FOREIGN KEY (space, share) REFERENCES directory.share (space, id) ON DELETE CASCADE
 );
 

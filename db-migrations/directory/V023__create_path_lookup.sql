@@ -3,11 +3,18 @@
 -- A running request, such as a slow upload, loses its rights when its credential is revoked or suspended, and some
 -- minutes after it has expired. It loses them with its session only after a reset, so that a long download outlasts a
 -- session that expires. A request that began as an administrator's loses its rights when the account is demoted.
+-- Every member has the subject "account ID" of the group; higher roles add "editor ID" and "manager ID". An account
+-- is the manager of its own space.
 CREATE FUNCTION directory.account_subjects(of_account uuid, sent_credential uuid, sent_session uuid,
                                            administers boolean)
 RETURNS TABLE (subjects text[]) LANGUAGE sql STABLE AS $$
-    SELECT ('account ' || account) || ARRAY(SELECT 'account ' || group_id FROM directory.membership
-                                             WHERE member = account)
+    SELECT ARRAY(SELECT unnest(prefixes) || owner
+                   FROM (SELECT account, 'manager'
+                          UNION ALL
+                         SELECT group_id, role FROM directory.membership WHERE member = account) AS held (owner, role),
+                        LATERAL (SELECT CASE role WHEN 'viewer' THEN ARRAY['account ']
+                                                  WHEN 'editor' THEN ARRAY['account ', 'editor ']
+                                                  ELSE ARRAY['account ', 'editor ', 'manager '] END) AS named (prefixes))
       FROM directory.account
      WHERE account = of_account AND NOT is_disabled AND NOT is_paused AND (is_administrator OR NOT administers)
        AND (sent_credential IS NULL

@@ -13,8 +13,9 @@ DECLARE
 BEGIN
     RETURN QUERY
     WITH own AS (
-        SELECT CASE account WHEN of_account THEN 'own' ELSE 'group' END AS kind, space, top.entry
-          FROM unnest(own_subjects) AS subject,
+        SELECT CASE WHEN account = of_account THEN 'own' WHEN 'editor ' || account = ANY (own_subjects) THEN 'group'
+                    ELSE 'viewed_group' END AS kind, space, top.entry
+          FROM (SELECT * FROM unnest(own_subjects) AS subject WHERE starts_with(subject, 'account ') OFFSET 0) AS held,
                LATERAL (SELECT space, account FROM directory.space
                          WHERE account = substr(subject, length('account ') + 1)::uuid OFFSET 0) AS owned,
                LATERAL (SELECT entry FROM directory.entry

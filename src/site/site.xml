@@ -41,6 +41,8 @@
       <item name="High availability with your own PostgreSQL" href="high-availability.html"/>
       <item name="Settings" href="settings.html"/>
       <item name="Accounts and groups" href="accounts.html"/>
+      <item name="Groups and roles" href="groups.html"/>
+      <item name="When a person leaves" href="leaving.html"/>
       <item name="LDAP and Active Directory" href="ldap.html"/>
       <item name="After a break-in" href="break-in.html"/>
       <item name="Security" href="security.html"/>

@@ -13,13 +13,14 @@ import { requiredFactor } from './second-factor.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
 import { devices } from './views/devices.js';
+import { groups } from './views/groups.js';
 import { notifications } from './views/notifications.js';
 import { review } from './views/review.js';
 import { security } from './views/security.js';
 import { storage } from './views/storage.js';
 import { webhooks } from './views/webhooks.js';
 
-const VIEWS = new Map(Object.entries({ storage, devices, apps, webhooks, notifications, security, review }));
+const VIEWS = new Map(Object.entries({ storage, groups, devices, apps, webhooks, notifications, security, review }));
 // The only allowed redirect targets after a sign-in.
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|admin\/|index\.php\/f\/\d+)?$/i;
 const byId = (id) => document.getElementById(id);
@@ -60,7 +61,7 @@ const show = router(async () => {
     return proceed();
   }
   showSide(session, wanted);
-  const view = await VIEWS.get(wanted).build({ session, reload: show });
+  const view = await VIEWS.get(wanted).build({ session, reload: show, place: rest[0] });
   return [wanted !== 'review' && reviewNotice(session), view].flat();
 });
 

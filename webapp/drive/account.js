@@ -22,9 +22,19 @@ export async function loadAccount() {
 /** Whether the item is in the space of the account or of one of its groups. */
 export const isOwn = ({ Space }) => account.spaces.some(({ Name }) => Name === Space);
 
-export const mayShare = (item) => isOwn(item) && !isEncrypted(item) && !item.at;
+/** viewer, editor or manager; undefined in the space of others. An account is the manager of its own space. */
+const roleIn = ({ Space }) => account.spaces.find(({ Name }) => Name === Space)?.Role;
 
-export const mayRewind = (item) => item.Space === account.name || (account.isAdministrator && isOwn(item));
+export const isViewer = (item) => roleIn(item) === 'viewer';
+
+export const isManager = (item) => roleIn(item) === 'manager';
+
+export const mayShare = (item) => isOwn(item) && !isViewer(item) && !isEncrypted(item) && !item.at;
+
+export const mayRewind = (item) => isManager(item) || (account.isAdministrator && isOwn(item));
+
+/** Whether to offer deleting versions and the trash for good. */
+export const mayPurge = (item) => isManager(item) || account.isAdministrator || item.Space === PUBLIC;
 
 export const isReceived = (item) => !isOwn(item) && item.Space !== PUBLIC;
 
@@ -35,7 +45,8 @@ export const contains = (outer, item) => outer.Space === item.Space
   && (isFolder(outer) ? item.Path.startsWith(outer.Path) : item.Path === outer.Path);
 
 /** Whether to offer an action that needs this right. In the public space, only the server knows who has it. */
-export const may = (right, item) => !isReceived(item) || item.Rights?.includes(right)
+export const may = (right, item) => (isViewer(item) ? ['see', 'read'].includes(right) : !isReceived(item))
+  || item.Rights?.includes(right)
   || account.received.some((share) => contains(share, item) && share.Rights.includes(right));
 
 /** The top folders of the account, of its groups and, unless the drive is private, of the public space. */
@@ -46,7 +57,10 @@ export function titleOf(item) {
   if (item.Path === '' && item.Space === account.name) {
     return 'My files';
   }
-  return item.Path === '' && item.Space === PUBLIC ? 'Public files' : nameOf(item);
+  if (item.Path === '' && item.Space === PUBLIC) {
+    return 'Public files';
+  }
+  return (item.Path === '' && account.spaces.find(({ Name }) => Name === item.Space)?.DisplayName) || nameOf(item);
 }
 
 /** The folders above an item that the account may open, from the top down. */

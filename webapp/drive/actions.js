@@ -4,7 +4,7 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { toast } from '../shared/toast.js';
-import { foldersAbove, isSame, may, mayRewind, mayShare } from './account.js';
+import { foldersAbove, isSame, may, mayPurge, mayRewind, mayShare } from './account.js';
 import { openActivity } from './activity.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
@@ -18,7 +18,9 @@ import { openRewind } from './rewind/dialog.js';
 export function actionsFor(items, view) {
   if (view.isTrash) {
     return [[{ label: 'Restore', icon: 'restore', run: () => restore(items) },
-      { label: 'Delete forever', icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) }]];
+      mayPurge(items[0])
+        && { label: 'Delete forever', icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) },
+    ].filter(Boolean)];
   }
   const [first] = items;
   const isOne = items.length === 1;

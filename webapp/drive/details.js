@@ -6,7 +6,7 @@ import { el } from '../shared/dom.js';
 import { bytes, exactTime, plural, sentence } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
-import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayShare, titleOf } from './account.js';
+import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayPurge, mayShare, titleOf } from './account.js';
 import { fileUrl, info, thumbnailUrl, versions } from './api.js';
 import { deleteVersion, restoreVersion, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
@@ -104,7 +104,7 @@ function versionList(file, all) {
     isEncrypted(file) ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
       : el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
         title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
-    isOwn(file) && !isLocked
+    isOwn(file) && mayPurge(file) && !isLocked
       && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
   return [el('h3', {}, 'Versions'), ...foldedList(all.sort((one, other) => other.Version - one.Version)

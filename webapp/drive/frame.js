@@ -9,7 +9,8 @@ import { empty } from '../shared/parts.js';
 import { signOut } from '../shared/session.js';
 import { toast } from '../shared/toast.js';
 import {
-  account, foldersAbove, isOwn, isReceived, may, mayRewind, mayShare, titleOf, topFolders,
+  account, foldersAbove, isManager, isOwn, isReceived, isViewer, may, mayPurge, mayRewind, mayShare, titleOf,
+  topFolders,
 } from './account.js';
 import { openActivity } from './activity.js';
 import { folderHash, trashHash } from './address.js';
@@ -58,7 +59,8 @@ export function showFrame(currentView, uploads) {
         'primary'),
       view.isTrash && view.items.length > 0 && (view.group
         ? button('Restore all', () => restore(grouped(currentView().items)), 'primary')
-        : button('Empty trash', () => deleteForever(currentView().items), 'danger'))));
+        : mayPurge({ Space: view.space })
+          && button('Empty trash', () => deleteForever(currentView().items), 'danger'))));
   fill('tabs', view.isTrash && !view.group && trashTabs(view), view.past && pastNotice(currentView));
   fill('placeholder', view.items.length === 0 && placeholder(currentView, uploads));
   byId('total').textContent = total(membersOf(view.items));
@@ -88,7 +90,9 @@ function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: l
 }
 
 function trashTabs({ space }) {
-  return el('nav', { class: 'trash-tabs', 'aria-label': 'Trash of' }, topFolders().map((top) => el('a',
+  const own = topFolders().filter((top) => !isViewer(top));
+  const tops = own.some(({ Space }) => Space === space) ? own : [...own, { Space: space, Path: '' }];
+  return el('nav', { class: 'trash-tabs', 'aria-label': 'Trash of' }, tops.map((top) => el('a',
     { href: trashHash(top), 'aria-current': top.Space === space && 'page', 'aria-label': `Trash of ${titleOf(top)}` },
     titleOf(top))));
 }
@@ -131,8 +135,10 @@ function folderButtons(currentView, uploads) {
     { label: 'Files', icon: 'file', run: () => uploads.chooseFiles() },
     { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() }]]);
   return [mayShare(folder) && folder.Path !== '' && forFolder('Share folder', 'link', share),
+    folder.Path === '' && isOwn(folder) && folder.Space !== account.name
+      && forFolder('Members', 'people', ({ Space }) => location.assign(`../account/#groups/${Space}`)),
     isEncrypted(folder) && forFolder('Encryption', 'key',
-      (current) => openKeys(current, current.Path === '' && currentView().items.length === 0)),
+      (current) => openKeys(current, isManager(current) && current.Path === '' && currentView().items.length === 0)),
     may('see', folder) && forFolder('Activity', 'clock', openActivity),
     mayRewind(folder) && forFolder('Rewind', 'rewind', openRewind),
     may('add', folder) && may('see', folder) && forFolder('New folder', 'newFolder', createFolder),
@@ -152,7 +158,7 @@ function placeholder(currentView, uploads) {
     card.append(el('button', { type: 'button', class: 'button quiet', click: () => openRewind(currentView().folder) },
       icon('rewind'), 'Files missing? Rewind this folder'));
   }
-  if (view.folder?.Path === '' && isOwn(view.folder) && !isEncrypted(view.folder)) {
+  if (view.folder?.Path === '' && isManager(view.folder) && !isEncrypted(view.folder)) {
     card.append(el('button', { type: 'button', class: 'button quiet', 'data-space': view.folder.Space,
       click: () => encrypt(view.folder) }, icon('lock'), 'Encrypt this space'));
   }

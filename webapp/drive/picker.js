@@ -39,7 +39,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
 
   function showTop() {
     dialog.show(el('p', { class: 'place' }, 'All files'), el('div', { class: 'choices' },
-      choices([...topFolders(), ...account.received.filter(isFolder).filter(takesFiles)].filter(isReachable))),
+      choices([...topFolders(), ...account.received.filter(isFolder)].filter(takesFiles).filter(isReachable))),
     !topFolders().every(isReachable)
       && el('p', { class: 'soft' }, 'To bring files into or out of an encrypted space, download and upload them.'),
     buttons(null));
@@ -56,7 +56,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
         [...above, folder].map(titleOf).join(' › ')), el('div', { class: 'choices' }, content),
       folder.Space === PUBLIC && el('p', { class: 'name-warning' }, 'Everyone can open the files in this folder.'),
       ...warningFor(folder),
-      buttons(folder));
+      buttons(takesFiles(folder) && folder));
     }
   }
 

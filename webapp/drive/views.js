@@ -8,7 +8,10 @@ import { withoutFinderFiles } from '../shared/finder.js';
 import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
 import { HISTORY_CUT } from '../shared/usage.js';
-import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
+import {
+  PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, mayPurge, titleOf, topFolders,
+} from './account.js';
+import { parentOf } from './address.js';
 import { cursorOf, info, listFolder, listTrash, rememberId } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { lockedView } from './locked.js';
@@ -19,7 +22,9 @@ const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
 const WAS_IN = {
   title: 'Was in',
-  text: (item) => [item.IsMoved && 'Moved', item.IsPartial && 'Incomplete', locationOf(item), deleterOf(item)]
+  text: (item) => [item.IsMoved && 'Moved', item.IsPartial && 'Incomplete',
+    isReceived(item) ? [item.Space, ...parentOf(item).Path.split('/').slice(0, -1)].join(' › ') : locationOf(item),
+    deleterOf(item)]
     .filter(Boolean).join(' · '),
 };
 const SHARED_WITH = {
@@ -80,9 +85,17 @@ async function files(accountLoaded, names) {
   folder.Rights = listing.value?.Rights;
   return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
     isStale: listing.value?.Tag && (async () => (await info(folder)).Tag !== listing.value.Tag),
-    column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: isEncrypted(folder)
+    column: columnOf(folder), about: isEncrypted(folder)
       ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing.value.unreadable)}`
       : audienceOf(folder) };
+}
+
+/** A viewer does not get the shares of the group, so an empty column would say that there are none. */
+function columnOf(folder) {
+  if (isViewer(folder)) {
+    return { title: 'Owner', text: () => titleOf({ Space: folder.Space, Path: '' }) };
+  }
+  return isReceived(folder) ? SHARED_BY : SHARED_WITH;
 }
 
 async function past(accountLoaded, [at, ...names]) {
@@ -105,6 +118,9 @@ function audienceOf(folder) {
   if (folder.Space === PUBLIC) {
     return 'Everyone who can use this server can open these files.';
   }
+  if (isViewer(folder) && !may('add', folder)) {
+    return 'You are a viewer in this group: you can open and download these files.';
+  }
   const shares = account.shares.filter((share) => contains(share, folder) && share.Rights.includes('see')
     && isActive(share) && !(isBucket(share) && share.With === null));
   return shares.length > 0 && `Shared with ${distinct(shares.map(subjectOf)).toLowerCase()}`;
@@ -112,7 +128,7 @@ function audienceOf(folder) {
 
 function emptyFolder(folder) {
   if (!may('add', folder)) {
-    return ['folder', 'This folder is empty', 'Files appear here when its owner adds them.'];
+    return ['folder', 'This folder is empty', 'Files appear here when others add them.'];
   }
   if (!may('see', folder)) {
     return ['upload', 'Add files to this folder', 'You can add files, but you cannot see what is in the folder.'];
@@ -156,7 +172,7 @@ function sharedItems(shares) {
 async function trash(accountLoaded, [name, group]) {
   await accountLoaded;
   const space = name || account.name;
-  if (!topFolders().some(({ Space }) => Space === space)) {
+  if (!account.isAdministrator && !topFolders().some((top) => top.Space === space && !isViewer(top))) {
     throw new HttpError(404, 'There is no such trash.');
   }
   const locked = await lockedView(space);
@@ -165,8 +181,10 @@ async function trash(accountLoaded, [name, group]) {
   }
   const cursor = await cursorOf(space);
   const { entries, unreadable } = await listTrash(space);
-  const { HistoryDays = 30, HistoryCutAt } = account.spaces.find(({ Name }) => Name === space) ?? {};
+  const { HistoryDays = 30, HistoryCutAt } = isReceived({ Space: space })
+    ? await send('GET', drive(`account/spaces/${space}`)) : account.spaces.find(({ Name }) => Name === space) ?? {};
   const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
+    + (mayPurge({ Space: space }) ? '' : ' Only a manager of the group can delete them sooner.')
     + (entries.some(({ IsPartial }) => IsPartial) ? ' Incomplete items lack files or their last changes.' : '')
     + (entries.some(({ IsMoved }) => IsMoved) ? ' Moved items were not deleted; restoring one makes a copy.' : '')
     + (HistoryCutAt ? ` ${HISTORY_CUT}` : '')

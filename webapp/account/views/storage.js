@@ -17,23 +17,25 @@ export const storage = {
   async build({ session, reload }) {
     const [{ Spaces: spaces }, uploads, providers] = await Promise.all(
       [drive('account'), UPLOADS, drive('storage/providers')].map((url) => send('GET', url)));
-    const [cards, shared] = await Promise.all([Promise.all(spaces.map((space) => card(space, providers, reload))),
+    const cardOf = (space) => card(space, space.Role === 'manager' || session.IsAdministrator, providers, reload);
+    const [cards, shared] = await Promise.all([Promise.all(spaces.map(cardOf)),
       session.IsAdministrator && sharedStores(providers)]);
     return [head('Storage', 'Earlier versions and files in the trash do not count against your limit.'),
       el('div', { class: 'stack' }, cards), uploads.length > 0 && unfinished(uploads, reload), shared];
   },
 };
 
-async function card(space, providers, reload) {
+async function card(space, isManaged, providers, reload) {
   return el('section', { class: 'card space' },
     el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
       el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
         'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
-    usage(space, button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space))),
-    await spaceStorage(space.Name, titleOf(space), providers));
+    usage(space, isManaged && button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space))),
+    isManaged && await spaceStorage(space.Name, titleOf(space), providers));
 }
 
-async function editHistory(space, reload) {
+/** The dialog for how long a space keeps versions and its trash. */
+export async function editHistory(space, reload) {
   const url = drive(`account/spaces/${space.Name}`);
   const settings = await send('GET', url);
   const dialog = openDialog('Versions and trash');
@@ -64,4 +66,4 @@ function uploadRow({ Id, Space, Path, Size, CreatedAt }, reload) {
   return row({ tile: iconTile('upload'), name: Path, about }, button('Discard', discard, '', Path));
 }
 
-const titleOf = (space) => (space.IsGroup ? space.Name : 'My files');
+const titleOf = (space) => (space.IsGroup ? space.DisplayName : 'My files');

@@ -22,10 +22,10 @@ const urlOf = (space, id) => drive(`webhooks/${space}${id ? `/${id}` : ''}`);
 export const webhooks = {
   title: 'Webhooks',
   icon: 'globe',
-  async build({ session: { Account: account } }) {
+  async build({ session: { Account: account, IsAdministrator } }) {
     const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
       ['account', 'encryption'].map((route) => send('GET', drive(route))));
-    const spaces = all.map(({ Name }) => Name);
+    const spaces = all.filter(({ Role }) => Role === 'manager' || IsAdministrator).map(({ Name }) => Name);
     const list = el('div', { class: 'stack' });
     let shown = null;
     const refresh = async () => {

@@ -126,7 +126,9 @@ async function showFolder(view, place, attempt, notify) {
   };
   const canBrowse = !UNNAMED.test(place) && await api.ownAccount() !== null;
   view.replaceChildren(el('div', { class: 'head' }, crumbs(place),
-    canBrowse && el('a', { class: 'button primary', href: `../drive/${link(place)}` }, 'Open in the drive')), box);
+    canBrowse && el('div', { class: 'row' },
+      el('a', { class: 'button', href: `../drive/#trash/${space}` }, 'Open trash'),
+      el('a', { class: 'button primary', href: `../drive/${link(place)}` }, 'Open in the drive'))), box);
   await load();
   if (place === 'hifadhi/') {
     await showHifadhi(view, attempt, notify);

@@ -3,12 +3,14 @@
 import { faceTile, iconTile } from '../../shared/icons.js';
 import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
-import { date } from '../format.js';
+import { bytes, date } from '../format.js';
 import { createGroup, edit, titleOf } from './people/dialogs.js';
 import { invite } from './people/invite.js';
 import { inviteMany } from './people/invite-many.js';
 
 const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no search field
+const USED = { title: 'Used', kind: 'number spread',
+  cell: ({ Used, Quota }) => (Quota === null ? bytes(Used) : `${bytes(Used)} of ${bytes(Quota)}`) };
 
 export const people = {
   title: 'People',
@@ -18,7 +20,7 @@ export const people = {
     const accounts = all.filter((one) => !one.IsGroup);
     const groups = all.filter((one) => one.IsGroup);
     const groupsOf = (account) => groups.filter((group) => group.Members.includes(account.Name));
-    const membersOf = (group) => accounts.filter((account) => group.Members.includes(account.Name));
+    const titlesOf = (names) => accounts.filter(({ Name }) => names.includes(Name)).map(titleOf).join(', ');
     const actions = { title: 'Actions', spoken: true, kind: 'actions', cell: (one) => el('button', {
       class: 'small quiet', type: 'button', 'aria-label': `Edit ${one.Name}`,
       click: () => tools.attempt(() => edit(one, accounts, tools)),
@@ -31,14 +33,18 @@ export const people = {
           { title: 'Name', cell: nameCell },
           { title: 'State', kind: 'spread', cell: state },
           { title: 'Groups', kind: 'spread', cell: (account) => groupsOf(account).map(titleOf).join(', ') },
-          { title: 'Created', kind: 'nowrap spread', cell: (account) => date(account.CreatedAt) },
+          USED,
+          { title: 'Last sign-in', kind: 'nowrap spread',
+            cell: ({ SignedInAt }) => (SignedInAt ? date(SignedInAt) : 'Never') },
+          { title: 'Second factor', kind: 'spread', cell: ({ HasSecondFactor }) => (HasSecondFactor ? 'On' : 'Off') },
           actions,
         ], accounts.filter(matches), text ? 'No account has this name.'
           : 'There is no account yet. Invite a person: you get a link to send to them.')),
         card('Groups', table('Groups', [
           { title: 'Name', cell: nameCell },
-          { title: 'Members', kind: 'spread',
-            cell: (group) => membersOf(group).map(titleOf).join(', ') || 'None yet' },
+          { title: 'Managers', kind: 'spread', cell: (group) => titlesOf(group.Managers) || 'Administrators' },
+          { title: 'Members', kind: 'spread', cell: (group) => titlesOf(group.Members) || 'None yet' },
+          USED,
           actions,
         ], groups.filter(matches), text ? 'No group has this name.'
           : 'There is no group yet. A group has files that all its members can use.')));

@@ -8,17 +8,19 @@ import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
 import { GB } from '../../format.js';
 import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
+import { leave } from './leave.js';
+import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
 export function createGroup(accounts, { attempt, reload }) {
   const dialog = openDialog('New group');
-  dialog.show(form([nameField('Name'), membersField([], accounts)],
+  dialog.show(form([nameField('Name'), membersField(NO_MEMBERS, accounts)],
     [button('Cancel', dialog.close), submit('Create group')], async (values) => {
       await api.post('accounts', { Name: values.name, IsGroup: true })
         .catch(withMessages({ 409: 'This name is taken. Choose another one.' }));
       dialog.close();
-      await attempt(() => saveMembers({ Name: values.name, Members: [] }, accounts, values).finally(reload));
+      await attempt(() => saveMembers({ Name: values.name, ...NO_MEMBERS }, accounts, values).finally(reload));
     }));
 }
 
@@ -26,26 +28,30 @@ export async function edit(account, accounts, tools) {
   const [space, own] = await Promise.all([api.get(`spaces/${account.Name}`), api.ownAccount()]);
   const dialog = openDialog(titleOf(account));
   const disabled = account.Name === own; // administrators do not lock themselves out
+  const isPerson = !account.IsGroup && account.Name !== 's3'; // the account of the key from the settings
   const instead = (action) => () => {
     dialog.close();
     tools.attempt(() => action(account, tools));
   };
   const outside = space.Outside > 0 && button('Delete what is stored elsewhere', instead(removeOutside),
     'quiet danger');
-  dialog.show(usage(space), form([
+  const places = own !== null && [['files', 'Open files'], ['trash', 'Open trash']].map(([view, text]) =>
+    el('a', { class: 'button', href: `../drive/#${view}/${account.Name}` }, text));
+  dialog.show(usage(space, places && el('span', { class: 'row' }, places)), form([
     el('div', { class: 'columns' }, displayNameField(account.DisplayName), field('Storage limit in GB', {
       name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
       value: space.Quota === null ? null : space.Quota / GB,
     })),
     !account.IsGroup && emailField('E-mail address (optional)', { value: account.Email }),
-    account.IsGroup ? membersField(account.Members, accounts) : el('div', {},
+    account.IsGroup ? membersField(account, accounts) : el('div', {},
       administratorOption({ checked: account.IsAdministrator, disabled }),
       option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
         'Cannot sign in. The files stay.')),
     account.HasSecondFactor && el('p', {}, button('Remove second factor', instead(removeFactor), 'quiet')),
     outside && el('p', {}, outside),
   ], [
-    !disabled && button('Delete', instead(remove), 'quiet danger first'),
+    !disabled && (isPerson ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))
+      : button('Delete', instead(remove), 'quiet danger first')),
     !account.IsGroup && !account.IsDisabled && button(account.HasPassword ? 'Reset password' : 'Invite again',
       instead(resetPassword)),
     submit('Save'),
@@ -71,15 +77,6 @@ export async function edit(account, accounts, tools) {
   }));
 }
 
-async function saveMembers(group, accounts, values) {
-  for (const { Name } of accounts) {
-    const isWanted = `member:${Name}` in values;
-    if (isWanted !== group.Members.includes(Name)) {
-      await (isWanted ? api.put : api.remove)(`accounts/${group.Name}/members/${Name}`);
-    }
-  }
-}
-
 async function remove({ Name }, { reload, notify }) {
   if (await confirmByTyping({
     title: `Delete ${Name}?`, button: 'Delete', word: Name,
@@ -100,11 +97,4 @@ async function removeOutside({ Name }, { notify }) {
     await api.remove(`accounts/${Name}/outside`);
     notify(`What ${Name} had stored elsewhere is deleted.`);
   }
-}
-
-function membersField(members, accounts) {
-  return accounts.length > 0 && el('fieldset', {}, el('legend', {}, 'Members'),
-    el('div', { class: 'members' }, accounts.map((one) =>
-    option(titleOf(one), { type: 'checkbox', name: `member:${one.Name}`, checked: members.includes(one.Name) },
-      titleOf(one) !== one.Name && one.Name))));
 }

@@ -156,7 +156,7 @@ record SyncApps(Testbed testbed) implements Section {
                 }
                 Account person =
                         accounts.create(Accounts.Draft.person("app" + app, Optional.empty(), Optional.empty()), actor);
-                new Members(database).add(group, person.name(), actor);
+                database.run(connection -> Members.add(connection, group, person.name(), actor));
                 String password = database.inTransaction(connection -> Credentials.create(connection,
                         new Credential.Draft(Optional.of(person.id()), Credential.Kind.APP_PASSWORD, "app", false,
                                 Optional.empty()))).text();

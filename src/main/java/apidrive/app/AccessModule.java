@@ -10,6 +10,7 @@ import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
 import apidrive.api.accounts.EncryptionResource;
+import apidrive.api.accounts.GroupResource;
 import apidrive.api.accounts.NewsResource;
 import apidrive.api.accounts.ReviewResource;
 import apidrive.api.accounts.SecondFactorResource;
@@ -17,6 +18,7 @@ import apidrive.api.accounts.ShareResource;
 import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.drive.AccountAdminResource;
+import apidrive.api.admin.drive.DepartureResource;
 import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.MailResource;
 import apidrive.api.admin.drive.SecondFactorAdminResource;
@@ -37,6 +39,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
 import apidrive.directory.account.CredentialLimits;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Departures;
 import apidrive.directory.account.Devices;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
@@ -189,6 +192,8 @@ final class AccessModule implements AutoCloseable {
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
                         new CredentialLimits(database), clock),
+                new GroupResource(authenticator, new Members(database)),
+                new DepartureResource(new Departures(database)),
                 new DeviceResource(authenticator, devices(database)),
                 new ReviewResource(authenticator, reviews, shares),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),

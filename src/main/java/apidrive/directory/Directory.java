@@ -202,7 +202,7 @@ public final class Directory {
                 }
                 FolderRows.requireRights(change.connection(), target, caller);
             }
-            boolean isFinal = isEmpty || History.mayRemove(path.space(), caller, target.locked().isOwner());
+            boolean isFinal = isEmpty || History.mayRemove(path.space(), caller, target.locked().isManager());
             if (!isFinal) {
                 change.moveToTrash(target);
             } else if (isEmpty) {

@@ -14,15 +14,21 @@ import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 
 /**
  * Records which spaces clients encrypt, and stores the key of each in one envelope per member. Methods throw NOT_FOUND
- * unless the space belongs to the account or to one of its groups. Thread-safe.
+ * unless the space belongs to the account or to one of its groups. In a group, only a manager starts and stops the
+ * encryption. Thread-safe.
  */
 public final class EncryptedSpaces {
     private static final String IS_OWN = """
             space.account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))""";
     private static final String FIND = "SELECT space FROM directory.space WHERE name = ? AND " + IS_OWN;
+    private static final String IS_MANAGED = """
+            SELECT FROM directory.space, directory.account_subjects(?, NULL, NULL, false)
+             WHERE space = ? AND 'manager ' || account = ANY (subjects)""";
     private static final String OF_ACCOUNT = """
             SELECT name, key_id, sender, envelope
               FROM directory.space
@@ -145,6 +151,9 @@ public final class EncryptedSpaces {
 
     private static int lockEmpty(Connection connection, String name, UUID account) throws SQLException {
         int space = find(connection, name, account);
+        if (Sql.first(connection, IS_MANAGED, row -> true, account, space).isEmpty()) {
+            throw Roles.refusal(GroupRole.MANAGER, "start and stop its encryption");
+        }
         SpaceLock.acquire(connection, name, true);
         if (Sql.first(connection, IS_IN_USE, row -> row.getBoolean(1), space, space).orElseThrow()) {
             throw FOLDER_NOT_EMPTY.because("encryption starts and stops only in an empty space; delete its files and "

@@ -32,8 +32,8 @@ public final class LockRows {
                     SELECT FROM directory.right AS granted
                      WHERE granted.space = lock.space AND granted.entry = ANY (lock.entries) AND may_change
                        AND (granted.ends_at IS NULL OR granted.ends_at > now())
-                       AND subject = ANY (ARRAY[lock.creator, lock.address, 'everybody'] || ARRAY(
-                           SELECT 'account ' || group_id FROM directory.membership WHERE member = me.account))))))""";
+                       AND subject = ANY (ARRAY[lock.creator, lock.address, 'everybody'] || (
+                           SELECT subjects FROM directory.account_subjects(me.account, NULL, NULL, false)))))))""";
     private static final String ABOVE_OR_BELOW = """
             SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
               FROM directory.lock

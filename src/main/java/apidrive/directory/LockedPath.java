@@ -16,7 +16,6 @@ import java.util.Set;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
-import apidrive.directory.history.History;
 import apidrive.directory.move.Renames;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Rights;
@@ -26,19 +25,20 @@ import apidrive.directory.right.Rights;
  * until the transaction ends, which must have locked the space.
  *
  * @param newEntries       unused numbers, one for each key of the path that does not exist
- * @param isOwner          whether the space belongs to the caller, as {@link History#isOwner} decides it
+ * @param isManager        whether the caller owns the space, or is a manager of its group
  * @param leavesNoHistory  whether the path is in a bucket where S3 deletes the versions that it wrote for good, and
- *                         has not been moved there
+ *                         has not been moved there; never for the editors of a group
  * @param hasOlderVersions whether the file has more than its current version
  * @param hasAcl           whether the current version has an S3 ACL
  * @param wasRenamed       whether a file has just been renamed from this name, so that a write may be a save
  */
 public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption, boolean hasQuota,
-        boolean isOwner, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed) {
+        boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed) {
     private static final String LOCK = """
             SELECT %s, owner.*,
                    ARRAY(SELECT nextval('directory.entry_entry_seq') FROM unnest(missing_keys)) AS new_entries,
-                   is_from_s3 AND versioning IS NULL AND NOT s3_history AND NOT was_moved AS leaves_no_history,
+                   is_from_s3 AND versioning IS NULL AND NOT s3_history AND NOT was_moved
+                       AND (is_manager OR is_member IS NOT TRUE) AS leaves_no_history,
                    (SELECT true FROM directory.entry WHERE entry = last AND space = found.space
                        AND file_version IS NOT NULL FOR UPDATE),
                    (SELECT true FROM directory.version WHERE entry = last AND space = found.space
@@ -50,7 +50,8 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
               FROM %s
              CROSS JOIN LATERAL (SELECT entries[cardinality(entries)]) AS deepest (last)
               LEFT JOIN LATERAL (SELECT key_id, quota IS NOT NULL AS has_quota, s3_history,
-                                        'account ' || account = ANY (own_subjects) AS is_owner
+                                        'account ' || account = ANY (own_subjects) AS is_member,
+                                        'manager ' || account = ANY (own_subjects) AS is_manager
                                    FROM directory.space WHERE space = found.space LIMIT 1) AS owner ON true"""
             .formatted(PathState.COLUMNS, PathState.FROM);
 
@@ -75,7 +76,7 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
     private static LockedPath read(PathState state, ResultSet row, Caller caller) throws SQLException {
         return new LockedPath(state, Sql.list(row, "new_entries", Long.class),
                 EncryptionRule.of(row.getBytes("key_id")), row.getBoolean("has_quota"),
-                row.getBoolean("is_owner") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
+                row.getBoolean("is_manager") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
                 row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"));
     }
 

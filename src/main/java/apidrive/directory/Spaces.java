@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import com.google.common.math.LongMath;
+
 import apidrive.cluster.release.PendingReleases;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.owner.Owner;
@@ -25,11 +27,12 @@ import apidrive.directory.history.Quota;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.MultipartRows;
 import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.store.StoreRows;
 import apidrive.directory.store.Stores;
-import com.google.common.math.LongMath;
 
 /**
  * The rows of {@code space}: creation, settings, and the use of the {@link Quota}. Static methods run in the caller's
@@ -51,6 +54,19 @@ public final class Spaces {
             INSERT INTO directory.right
                    (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
             SELECT space, entry, ?, true, true, true, true, true, true FROM top WHERE key = '/'""";
+    /** The right that a person would have passes to the editors. */
+    private static final String GRANT_TO_GROUP = """
+            WITH top AS (
+                SELECT space, entry, account FROM directory.space JOIN directory.entry USING (space)
+                  JOIN directory.account USING (account)
+                 WHERE space.name = ? AND is_group AND parent IS NULL AND key = '/'),
+            editors AS (
+                UPDATE directory.right AS granted SET subject = 'editor ' || account FROM top
+                 WHERE (granted.space, granted.entry) = (top.space, top.entry) AND subject = ? RETURNING top.*)
+            INSERT INTO directory.right
+                   (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
+            SELECT space, entry, 'account ' || account, true, true, true, false, false, false FROM editors""";
+    private static final String SET_OWNER = "UPDATE directory.space SET account = ? WHERE name = ?";
     private static final String ANY_ENTRY = """
             SELECT entry FROM directory.space JOIN directory.entry USING (space)
              WHERE name = ? AND parent IS NOT NULL LIMIT 1""";
@@ -92,16 +108,17 @@ public final class Spaces {
                                WHERE (moved.space, moved.pin) = (object.space, object.pin)
                                  AND state = 'active' AND release_at IS NULL))
                    THEN array_remove(earlier_copies, copies) || copies ELSE '{}' END
-             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))
-            RETURNING space""";
+             WHERE space = ?""";
     /** Whether a space keeps less history or fewer copies than it once did, or than by default. */
     private static final String IS_LOWERED = """
             SELECT history_days < most_days OR s3_history < had_s3_history OR COALESCE(copies, ?) < most_copies
               FROM directory.space WHERE space = ?""";
     private static final String OF_ACCOUNT = """
-            SELECT name FROM directory.space
-             WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))
-             ORDER BY account <> ?, name""";
+            SELECT space.name, display_name, role
+              FROM (SELECT ?::uuid, 'manager' UNION ALL
+                    SELECT group_id, role FROM directory.membership WHERE member = ?) AS held (account, role)
+              JOIN directory.space USING (account) JOIN directory.account USING (account)
+             ORDER BY account <> ?, space.name""";
     private static final String USAGE = History.WITH_VERSIONS + """
             SELECT is_group, quota,
                    CASE WHEN account IS NULL THEN (SELECT sum(size) FROM directory.content WHERE space = chosen.space)
@@ -134,6 +151,10 @@ public final class Spaces {
     public record HistoryUsage(long versions, long trash, long budget, int days, Optional<Instant> cutAt) {
     }
 
+    /** A space of an account or of one of its groups. An account is the manager of its own space. */
+    public record Held(String name, String displayName, GroupRole role) {
+    }
+
     private final Database database;
     private final Bulkhead scans = new Bulkhead(MAX_SCANS, "too many spaces are being counted");
 
@@ -157,7 +178,13 @@ public final class Spaces {
 
     /** Returns the name of the account's own space, then those of its groups. */
     public List<String> of(UUID account) {
-        return database.rows(OF_ACCOUNT, row -> row.getString(1), account, account, account);
+        return held(account).stream().map(Held::name).toList();
+    }
+
+    /** Returns the account's own space, then those of its groups. */
+    public List<Held> held(UUID account) {
+        return database.rows(OF_ACCOUNT, row -> new Held(row.getString(1), row.getString(2),
+                GroupRole.parse(row.getString(3))), account, account, account);
     }
 
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
@@ -195,15 +222,15 @@ public final class Spaces {
                 .orElseThrow(() -> unknown(name));
     }
 
-    /** Changes a private space. Throws NOT_FOUND unless the caller is its owner, a member or an administrator. */
+    /** Changes a private space. Throws NOT_FOUND, and FORBIDDEN for a member that is not a manager. */
     public void configure(String name, SpaceSettings settings, Caller caller) {
         caller.requireSignIn();
         database.run(connection -> {
             Origins.lockAccount(connection, caller.actor());
+            int space = StoreRows.ownSpace(connection, name, caller);
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
-            int space = Sql.first(connection, CONFIGURE, row -> row.getInt(1), settings.historyDays(),
-                    settings.keepsS3History(), settings.copies().orElse(null), settings.isCompressed(), name,
-                    caller.isAdministrator(), caller.subjects(connection)).orElseThrow(() -> unknown(name));
+            Sql.run(connection, CONFIGURE, settings.historyDays(), settings.keepsS3History(),
+                    settings.copies().orElse(null), settings.isCompressed(), space);
             if (old.equals(Optional.of(settings))) {
                 return;
             }
@@ -217,9 +244,21 @@ public final class Spaces {
         });
     }
 
-    /** Creates the private space of an account or group, which gets all rights. A person gets the default quota. */
+    /** Creates the private space of an account or group, with its rights. A person gets the default quota. */
     public static void create(Connection connection, String name, UUID account) throws SQLException {
         Sql.run(connection, CREATE, name, account, Subjects.account(account));
+        Sql.run(connection, GRANT_TO_GROUP, name, Subjects.account(account));
+    }
+
+    /** Makes a person's space that of a group which has none yet. Needs the exclusive lock of the space. */
+    public static void giveToGroup(Connection connection, String name, UUID person, UUID group) throws SQLException {
+        Sql.run(connection, SET_OWNER, group, name);
+        Sql.run(connection, GRANT_TO_GROUP, name, Subjects.account(person));
+    }
+
+    /** Whether a space has neither files nor folders, also in its trash. */
+    public static boolean isEmpty(Connection connection, String name) throws SQLException {
+        return Sql.first(connection, ANY_ENTRY, row -> true, name).isEmpty();
     }
 
     /**
@@ -229,7 +268,7 @@ public final class Spaces {
     public static void delete(Connection connection, String name) throws SQLException {
         SpaceLock.acquire(connection, name, true);
         LockedVersions.requireNoneIn(connection, name);
-        if (Sql.first(connection, ANY_ENTRY, row -> true, name).isPresent()) {
+        if (!isEmpty(connection, name)) {
             throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
                     + "delete them first");
         }

@@ -409,7 +409,7 @@ class EncryptionIT {
 
     private static String group(String name) {
         administrator.json("POST", "/api/admin/accounts", "Name", name, "IsGroup", true);
-        administrator.status("PUT", "/api/admin/accounts/" + name + "/members/ada");
+        administrator.status("PUT", "/api/admin/accounts/" + name + "/members/ada?role=manager");
         return "drive:@" + name + "/";
     }
 
@@ -430,7 +430,7 @@ class EncryptionIT {
     /** The server cannot tell fake keys from real ones, and they need no password. */
     private static TestClient memberWithFakeKey(String group, String name) {
         TestClient person = invite(administrator, name);
-        administrator.ok("PUT", "/api/admin/accounts/" + group + "/members/" + name);
+        administrator.ok("PUT", "/api/admin/accounts/" + group + "/members/" + name + "?role=manager");
         person.ok("POST", KEYS + "/key", fakeKeyPair());
         return person;
     }

@@ -57,4 +57,12 @@ public final class TestAccounts {
         return browser.ok("POST", "/api/drive/account/credentials", "Kind", "app-password", "Name", "dav")
                 .text("Secret").orElseThrow();
     }
+
+    /** Creates a group. Each member is written as {@code name:role}. */
+    public static void createGroup(TestClient administrator, String name, String... members) {
+        administrator.ok("POST", "/api/admin/accounts", "Name", name, "IsGroup", true);
+        for (String member : members) {
+            administrator.ok("PUT", "/api/admin/accounts/" + name + "/members/" + member.replace(":", "?role="));
+        }
+    }
 }

@@ -51,8 +51,9 @@ public final class AccountResource {
     @GET
     public Document account(@Context HttpServletRequest request) {
         Identity identity = authenticator.require(request);
-        List<Document> usage = spaces.of(identity.requireAccount()).stream().map(spaces::usage)
-                .map(FileDocuments::usage).toList();
+        List<Document> usage = spaces.held(identity.requireAccount()).stream()
+                .map(space -> FileDocuments.usage(spaces.usage(space.name())).with("DisplayName", space.displayName())
+                        .with("Role", space.role().text())).toList();
         Account account = accounts.get(identity.name());
         return new Document().with("Name", identity.name()).with("DisplayName", account.displayName())
                 .with("Email", account.email().orElse(null)).with("HasPassword", account.hasPassword())
@@ -127,7 +128,7 @@ public final class AccountResource {
     }
 
     private SpaceSettings settings(String space, Identity identity) {
-        if (!spaces.of(identity.requireAccount()).contains(space)) {
+        if (!identity.isAdministrator() && !spaces.of(identity.requireAccount()).contains(space)) {
             throw NOT_FOUND.because("you have no space '" + space + "'");
         }
         return spaces.settings(space);

@@ -3,15 +3,6 @@ package apidrive.api.accounts;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.directory.Spaces;
-import apidrive.directory.right.Caller;
-import apidrive.directory.s3.Multipart;
-import apidrive.directory.s3.Multiparts;
-import apidrive.http.DocumentWriter;
-import apidrive.http.Fields;
-import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -20,6 +11,17 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.Spaces;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
+import apidrive.http.DocumentWriter;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
 
 /** The unfinished multipart uploads of S3 and of sync apps in the spaces of the caller and its groups. */
 @Path("/api/drive/account/uploads")
@@ -52,6 +54,7 @@ public final class UnfinishedUploadResource {
     }
 
     private List<String> spaces(HttpServletRequest request) {
-        return spaces.of(authenticator.require(request).requireAccount());
+        return spaces.held(authenticator.require(request).requireAccount()).stream()
+                .filter(space -> space.role().includes(GroupRole.EDITOR)).map(Spaces.Held::name).toList();
     }
 }

@@ -1,5 +1,7 @@
 package apidrive.common.problem;
 
+import static apidrive.common.problem.Problem.LAST_MANAGER;
+
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
@@ -54,6 +56,7 @@ public enum Problem {
     SWITCH_REFUSED(409, "The primary of the directory was not switched"),
     NAME_TAKEN(409, "The name is in use"),
     WOULD_LOCK_OUT(409, "The change could lock administrators out"),
+    LAST_MANAGER(409, "The group would have no manager"),
     NO_MEMBER_PORT(409, "The server has no port for this desktop member"),
     /** A key exists already, is still needed, or is not the one that the request names. */
     REWIND_RUNNING(409, "Another rewind of this space has not finished"),

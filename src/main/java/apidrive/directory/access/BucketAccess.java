@@ -1,8 +1,6 @@
 package apidrive.directory.access;
 
-import static apidrive.common.problem.Problem.ACLS_DISABLED;
 import static apidrive.common.problem.Problem.ACL_IN_USE;
-import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,12 +16,13 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Roles;
 import apidrive.directory.right.Subjects;
-import apidrive.directory.share.Shares;
 
 /**
- * Reads and changes who else may use a bucket. Only its owner or a member of its group can, and changes need a
+ * Reads and changes who else may use a bucket. Only its owner or an editor of its group can change that, with a
  * credential without a limit. Methods throw BUCKET_NOT_FOUND and FORBIDDEN; those that open a bucket also throw the
  * errors of {@link BucketNames#claim}. Thread-safe.
  */
@@ -58,7 +57,7 @@ public record BucketAccess(Directory directory, Database database) {
     public Settings get(String space, String name, Caller caller) {
         return database.inSnapshot(connection -> {
             Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
-            requireOwner(connection, Bucket.path(space, name), caller.withoutLimit());
+            Roles.require(connection, space, caller.withoutLimit(), GroupRole.VIEWER, "see the settings of a bucket");
             return read(connection, bucket);
         });
     }
@@ -105,7 +104,7 @@ public record BucketAccess(Directory directory, Database database) {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
-            requireOwner(change.connection(), path, caller);
+            Roles.require(change.connection(), space, caller, GroupRole.EDITOR, "change who may use a bucket");
             step.on(new BucketShare(change, path, bucket), read(change.connection(), bucket));
             change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));
         });
@@ -146,14 +145,6 @@ public record BucketAccess(Directory directory, Database database) {
         return Sql.first(connection, READ, row -> new Settings(Optional.ofNullable(row.getString(1)),
                 CannedAcl.parse(row.getString(2)), controls, isPublic), bucket.space(), bucket.entry())
                 .orElse(new Settings(Optional.empty(), CannedAcl.PRIVATE, controls, false));
-    }
-
-    /** Throws FORBIDDEN unless the caller owns the space of this bucket, or is a member of the group that does. */
-    public static void requireOwner(Connection connection, FilePath path, Caller caller) throws SQLException {
-        String owner = Shares.owner(connection, path);
-        if (!caller.isAdministrator() && !caller.accountAndGroups(connection).contains(owner)) {
-            throw FORBIDDEN.because("only the owner of a bucket can see or change its settings");
-        }
     }
 
     private Optional<String> subject(String account) {

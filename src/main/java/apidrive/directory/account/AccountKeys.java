@@ -104,13 +104,21 @@ public final class AccountKeys {
 
     /** Throws KEY_CONFLICT if deleting the account would destroy the last key of a space that has files. */
     static void requireDeletable(Connection connection, Account account) throws SQLException {
-        List<String> spaces = lockLastKeys(connection, account.id()).stream().filter(LastKey::hasFiles)
-                .map(LastKey::space).toList();
+        requireNoLastKeys(account, lastKeysOfFiles(connection, account.id()));
+    }
+
+    /** Throws the error of {@link #requireDeletable} unless {@code spaces} is empty. */
+    static void requireNoLastKeys(Account account, List<String> spaces) {
         if (!spaces.isEmpty()) {
             throw KEY_CONFLICT.because("only '" + account.name() + "' has the key of the encrypted files of "
                     + String.join(", ", spaces) + "; another member must accept the key first, or delete these files "
                     + "and empty the trash");
         }
+    }
+
+    /** Returns the spaces with files whose key only this account has. Locks its keys. */
+    static List<String> lastKeysOfFiles(Connection connection, UUID account) throws SQLException {
+        return lockLastKeys(connection, account).stream().filter(LastKey::hasFiles).map(LastKey::space).toList();
     }
 
     private static List<LastKey> lockLastKeys(Connection connection, UUID account) throws SQLException {

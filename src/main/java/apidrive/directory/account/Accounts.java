@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -93,6 +94,11 @@ public final class Accounts {
         }));
     }
 
+    /** Returns {@link #all} accounts and groups, each with its facts. */
+    public Stream<Map.Entry<Account, AccountFacts>> allWithFacts() {
+        return AccountFacts.of(database, all());
+    }
+
     /** Returns the account or group with this name, ignoring case. Throws NOT_FOUND. */
     public Account get(String name) {
         return database.autocommit(connection -> find(connection, BY_NAME, name));
@@ -168,7 +174,8 @@ public final class Accounts {
     /**
      * Changes an account. Disabling it ends its sessions, and its shares with addresses and with everybody. A former
      * administrator loses the shares that they created in the spaces of others. Both suspend what the account has set
-     * up and no longer manages, such as stores and tokens. Throws NOT_FOUND and MALFORMED.
+     * up and no longer manages, such as stores and tokens, but not the shares of groups. Throws NOT_FOUND and
+     * MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
         new PriorityTransaction(database, actor.isAdministrator())
@@ -186,6 +193,7 @@ public final class Accounts {
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
                     actor);
             Origins.delete(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()));  // if suspended
+            Suspension.ofLostRights(connection, account.id(), actor);
             Suspension.ofAccount(connection, account.id(), false);
         });
     }
@@ -204,7 +212,7 @@ public final class Accounts {
                 new Update(Optional.empty(), Optional.empty(), Optional.of(isDisabled)), actor);
     }
 
-    private static void update(Connection connection, Account account, Update update, Audit.Actor actor)
+    static void update(Connection connection, Account account, Update update, Audit.Actor actor)
             throws SQLException {
         boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
         boolean isDisabled = update.isDisabled().orElse(account.isDisabled());
@@ -228,12 +236,13 @@ public final class Accounts {
         if (update.isDisabled().isPresent()) {
             Sql.run(connection, OVERRULE_PROVIDER, account.id());
         }
+        if (isDisabled || account.isAdministrator() && !isAdministrator) {
+            Suspension.ofLostRights(connection, account.id(), actor);
+        }
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id());
             Shares.deleteAnonymous(connection, account.id());
         }
-        Shares.deleteUnauthorized(connection, account.id());
-        Suspension.ofLostRights(connection, account.id());
     }
 
     /**
@@ -270,16 +279,21 @@ public final class Accounts {
      * anything, and KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
-        new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {
-            Account account = find(connection, BY_NAME, name);
+        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
+            Account account = lockForRevocation(connection, name);
             Spaces.delete(connection, account.name());
-            AccountKeys.requireDeletable(connection, account);
-            Audit.recordSuccess(connection, actor, "delete-account", account.name());
-            Shares.deleteAllOf(connection, account.id());
-            Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
-            Suspension.ofLostRights(connection, account.id());  // being disabled, it has lost all spaces
-            return Sql.run(connection, DELETE, account.id());
+            deleteWithoutSpace(connection, account, actor);
         });
+    }
+
+    /** Deletes a locked account or group that no longer has a space. Throws KEY_CONFLICT like {@link #delete}. */
+    static void deleteWithoutSpace(Connection connection, Account account, Audit.Actor actor) throws SQLException {
+        AccountKeys.requireDeletable(connection, account);
+        Audit.recordSuccess(connection, actor, "delete-account", account.name());
+        Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
+        Suspension.ofLostRights(connection, account.id(), actor);  // being disabled, it has lost all spaces
+        Shares.deleteAllOf(connection, account.id());
+        Sql.run(connection, DELETE, account.id());
     }
 
     /** Returns an account or group in the caller's transaction. Throws NOT_FOUND. */

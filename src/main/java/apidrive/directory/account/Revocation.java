@@ -50,12 +50,17 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
      * For {@code isAddressProven} see {@link Suspension#ofAccount}.
      */
     void endEverything(boolean isAddressProven) throws SQLException {
+        endCredentials();
+        Suspension.ofAccount(connection, account, isAddressProven);
+    }
+
+    /** Ends the sign-ins, all other credentials, and resumable uploads. */
+    void endCredentials() throws SQLException {
         Sql.run(connection, SET_RESET, account);
         endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
         Sql.run(connection, DELETE_ALL, account, password.orElse(null));
         Sql.run(connection, UNLINK, account);
         endUploads(connection, account);
-        Suspension.ofAccount(connection, account, isAddressProven);
     }
 
     /** Ends all unfinished resumable uploads of an account. */

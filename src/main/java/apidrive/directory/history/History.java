@@ -1,7 +1,5 @@
 package apidrive.directory.history;
 
-import static apidrive.common.problem.Problem.FORBIDDEN;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -13,6 +11,8 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 
 /** The rules of the history, and the statements that measure it. The calling method owns the transaction. */
 public final class History {
@@ -81,8 +81,6 @@ public final class History {
                       FROM history) AS sums USING (content))
             SELECT entry, version, content, item, deleted_at FROM ranked
              WHERE needed > ? ORDER BY needed DESC LIMIT ?""";
-    private static final String OWNED =
-            "SELECT FROM directory.space WHERE name = ? AND 'account ' || account = ANY (?)";
     private static final String MARK_PARTIAL = """
             WITH ended AS (DELETE FROM directory.right WHERE space = ? AND entry = ?)
             UPDATE directory.trash SET is_partial = true WHERE space = ? AND entry = ? AND NOT is_partial""";
@@ -102,28 +100,24 @@ public final class History {
     }
 
     /**
-     * Whether the caller may remove history early: the owner or a member of the group, signed in with the account
+     * Whether the caller may remove history early: the owner or a manager of the group, signed in with the account
      * itself, or an administrator in the spaces of others. So an app password or token destroys nothing of its owner.
      * True in a public space, which has no history.
      */
     public static boolean mayRemove(Connection connection, String space, Caller caller) throws SQLException {
-        return FilePath.isPublic(space) || mayRemove(space, caller, isOwner(connection, space, caller));
+        return FilePath.isPublic(space)
+                || mayRemove(space, caller, Roles.has(connection, space, caller, GroupRole.MANAGER));
     }
 
-    /** Whether the caller may remove history early, given whether it {@linkplain #isOwner is the owner}. */
-    public static boolean mayRemove(String space, Caller caller, boolean isOwner) {
-        return FilePath.isPublic(space) || (isOwner ? caller.credential().isEmpty() : caller.isAdministrator());
-    }
-
-    /** Whether the space belongs to the caller's account or to one of its groups; false for a limited credential. */
-    public static boolean isOwner(Connection connection, String space, Caller caller) throws SQLException {
-        return Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isPresent();
+    /** Whether the caller may remove history early, given whether it is the owner or a manager. */
+    public static boolean mayRemove(String space, Caller caller, boolean isManager) {
+        return FilePath.isPublic(space) || (isManager ? caller.credential().isEmpty() : caller.isAdministrator());
     }
 
     /** Throws FORBIDDEN unless the caller {@linkplain #mayRemove may remove history}. */
     public static void requireRemover(Connection connection, String space, Caller caller) throws SQLException {
         if (!mayRemove(connection, space, caller)) {
-            throw FORBIDDEN.because("only the owner can delete versions and the trash for good, after signing in with "
+            throw Roles.refusal(GroupRole.MANAGER, "delete versions and the trash for good, after signing in with "
                     + "their password; a share, token, app password or key is not enough");
         }
     }

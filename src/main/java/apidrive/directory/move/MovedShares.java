@@ -15,7 +15,7 @@ import apidrive.directory.share.Shares;
 
 /**
  * Moves the shares in a {@link MovedTree} if the mover may share in the target, and ends them otherwise. The mover
- * becomes their creator, so they end when the mover leaves the target's group. They keep their origins and get the
+ * becomes their creator, like that of a new share in the target. They keep their origins and get the
  * mover's, so a reset of any of these accounts suspends them.
  */
 final class MovedShares {

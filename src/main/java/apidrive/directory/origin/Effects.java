@@ -6,6 +6,7 @@ import static apidrive.directory.origin.OriginKind.EMAIL;
 import static apidrive.directory.origin.OriginKind.JOIN_TOKEN;
 import static apidrive.directory.origin.OriginKind.LIFECYCLE;
 import static apidrive.directory.origin.OriginKind.PROVIDER;
+import static apidrive.directory.origin.OriginKind.ROLE;
 import static apidrive.directory.origin.OriginKind.SETTINGS;
 import static apidrive.directory.origin.OriginKind.SHARE;
 import static apidrive.directory.origin.OriginKind.STORAGE_POLICY;
@@ -98,7 +99,13 @@ record Effects(Map<OriginKind, String> statements) {
                  WHERE used_by IS NULL AND id IN (SELECT target FROM directory.origin WHERE number = ANY (?))
                 RETURNING id)
             DELETE FROM directory.origin WHERE target IN (SELECT id FROM unused) AND kind = 'join-token'"""))
-            .and(PROVIDER, setSuspended("provider", true));
+            .and(PROVIDER, setSuspended("provider", true))
+            .and(ROLE, """
+            WITH removed AS (
+                DELETE FROM directory.membership USING directory.origin JOIN directory.space USING (space)
+                 WHERE number = ANY (?) AND member = person AND group_id = space.account RETURNING member, space, role)
+            UPDATE directory.origin SET saved = jsonb_build_object('Role', role) FROM removed
+             WHERE kind = 'role' AND (person, origin.space) = (member, removed.space)""");
 
     /** Runs when the origins no longer need a review. */
     static final Effects KEEP = new Effects(Map.of(
@@ -140,7 +147,15 @@ record Effects(Map<OriginKind, String> statements) {
             ADMINISTRATOR, """
             UPDATE directory.account SET is_administrator = true
              WHERE account IN (SELECT person FROM directory.origin WHERE number = ANY (?))"""))
-            .and(PROVIDER, setSuspended("provider", false));
+            .and(PROVIDER, setSuspended("provider", false))
+            .and(ROLE, """
+            INSERT INTO directory.membership (member, group_id, role)
+            SELECT person, space.account, saved ->> 'Role' FROM directory.origin JOIN directory.space USING (space)
+             WHERE number = ANY (?) AND NOT EXISTS (
+                   SELECT FROM directory.origin AS other
+                    WHERE (other.kind, other.person, other.space) = ('role', origin.person, origin.space)
+                      AND needs_review)
+                ON CONFLICT DO NOTHING""");
 
     /** A store stays suspended while it is being removed, so that its files go on moving to the servers. */
     static final Effects REMOVE = new Effects(Map.of(
@@ -152,6 +167,9 @@ record Effects(Map<OriginKind, String> statements) {
             STORE, """
             UPDATE directory.store SET is_draining = true
              WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",
+            ROLE, """
+            DELETE FROM directory.origin WHERE kind = 'role' AND (person, space) IN (
+                SELECT person, space FROM directory.origin WHERE number = ANY (?))""",
             WEBHOOK, delete("webhook"),
             LIFECYCLE, delete("lifecycle"),
             PROVIDER, delete("provider"),

@@ -28,8 +28,10 @@ public enum OriginKind {
     ACCOUNT(false),
     /** The rights of an administrator, given to an account. Only {@link Suspension#ofAppointees} suspends them. */
     ADMINISTRATOR(false),
-    /** A membership in a group. */
+    /** A membership in a group that an administrator has set. */
     MEMBER(false),
+    /** A role that a manager has given. Like a share of the whole space, it could let an intruder back in. */
+    ROLE(true),
     JOIN_TOKEN(false);
 
     private final boolean isSuspendable;
@@ -62,6 +64,6 @@ public enum OriginKind {
 
     /** Whether a change by another account leaves the earlier one some control, as over the server behind a store. */
     boolean hasSeveralOrigins() {
-        return this == STORE || this == ACCOUNT || this == OBJECT_LOCK;
+        return this == STORE || this == ACCOUNT || this == OBJECT_LOCK || this == ROLE;
     }
 }

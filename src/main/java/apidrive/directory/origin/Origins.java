@@ -21,7 +21,10 @@ public final class Origins {
              OR origin.kind <> 'member' AND EXISTS (
                 SELECT FROM directory.space AS managed
                  WHERE managed.space = origin.space AND (managed.account = me.account OR NOT me.is_disabled
-                       AND managed.account IN (SELECT group_id FROM directory.membership WHERE member = me.account))))
+                       AND managed.account IN (
+                           SELECT group_id FROM directory.membership
+                            WHERE member = me.account AND (role = 'manager' OR role = 'editor'
+                                  AND origin.kind = 'share' AND origin.account = me.account)))))
             """;
 
     /** Not FOR SHARE: new shared row locks pass a waiting exclusive one, so they could keep a reset waiting. */

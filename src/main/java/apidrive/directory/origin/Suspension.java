@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.account.Audit;
+import apidrive.directory.share.Shares;
 
 /**
  * Suspends what an account has set up, and marks it for a review. The calling method owns the transaction, and has
@@ -33,7 +35,50 @@ public final class Suspension {
                          WHERE (share.space, share.id) = (origin.space, origin.share) AND creator = me.account)
             AND NOT
             """ + Origins.MANAGES;
-    private static final String MARK_LOST = MARK.formatted(IS_LOST);
+    /** The shares and the members of a group outlive the account that set them up. */
+    private static final String IS_OF_GROUP = """
+            (origin.kind = 'role' OR EXISTS (
+                SELECT FROM directory.share JOIN directory.space USING (space) JOIN directory.account USING (account)
+                 WHERE (share.space, share.id) = (origin.space, origin.share) AND is_group AND creator IS NOT NULL))
+            """;
+    private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + IS_OF_GROUP);
+    private static final String MARK_IN_SPACE = MARK.formatted("origin.space = ? AND NOT " + Origins.MANAGES);
+    /** A manager can read the addresses of the links that the group has inherited. An invited one has read none. */
+    private static final String MARK_INHERITED_LINKS = """
+            UPDATE directory.origin SET needs_review = true, account = NULL WHERE number IN (
+                SELECT min(number)
+                  FROM directory.account AS me JOIN directory.membership ON member = me.account
+                  JOIN directory.share ON creator = group_id AND secret IS NOT NULL
+                  JOIN directory.origin ON (origin.space, origin.share) = (share.space, share.id)
+                 WHERE me.account = ? AND role = 'manager' AND (reset_at IS NOT NULL OR is_disabled)
+                 GROUP BY share.space, share.id HAVING NOT bool_or(needs_review))
+            RETURNING number, kind""";
+    /**
+     * What outlives an account in a group gets further origins: the account that took its rights away, and the
+     * managers that gave them. Otherwise an intruder could hide a link or a member from the reset, by setting it up
+     * with a second account and removing that one. An administrator's reset suspends no members.
+     */
+    private static final String INHERIT = """
+            INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
+                                          credential_kind, credential_name, created_at, saved)
+            SELECT DISTINCT ON (kind, target, space, heir.account)
+                   kind, target, space, heir.*, actor, client, false, credential_kind, credential_name,
+                   origin.created_at, saved
+              FROM directory.origin JOIN directory.account AS me USING (account), LATERAL (
+                   SELECT ?::uuid, ?::uuid WHERE kind = 'share' OR NOT ?
+                    UNION ALL
+                   SELECT account, credential FROM directory.origin AS given
+                    WHERE (given.kind, given.person, given.space) = ('role', me.account, origin.space))
+                   AS heir (account, credential)
+             WHERE me.account = ? AND NOT needs_review AND heir.account <> target AND %s AND NOT %s AND NOT EXISTS (
+                   SELECT FROM directory.origin AS same
+                    WHERE (same.kind, same.target, same.space, same.account)
+                          = (origin.kind, origin.target, origin.space, heir.account))"""
+            .formatted(IS_OF_GROUP, Origins.MANAGES);
+    private static final String LOCK_FORMER_MEMBERS = """
+            SELECT person, space FROM directory.origin JOIN directory.account ON account.account = person
+             WHERE number = ANY (?) ORDER BY person FOR NO KEY UPDATE OF account""";
+    private static final String IS_DISABLED = "SELECT FROM directory.account WHERE account = ? AND is_disabled";
     private static final String MARK_UNMANAGED = MARK.formatted("NOT " + Origins.MANAGES);
     private static final String DEMOTE = """
             UPDATE directory.account SET is_administrator = false FROM directory.origin
@@ -74,6 +119,7 @@ public final class Suspension {
      */
     public static void ofAccount(Connection connection, UUID account, boolean isAddressProven) throws SQLException {
         suspend(connection, MARK_ALL, account, isAddressProven);
+        suspend(connection, MARK_INHERITED_LINKS, account);
         Sql.run(connection, END_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }
@@ -115,18 +161,42 @@ public final class Suspension {
     }
 
     /**
-     * Suspends what an account has set up in a group that it has left, or as the administrator that it no longer is.
-     * The remaining members and the administrators review it. Otherwise an intruder could hide a token from every
-     * reset, by creating it with a second administrator and deleting that one.
+     * Suspends what an account has set up as the manager or administrator that it no longer is. The remaining ones
+     * review it. Otherwise an intruder could hide a token from every reset, by creating it with a second administrator
+     * and deleting that one. The shares and members of a group go on working, unless the account has disabled or
+     * deleted itself: no other account then answers for them.
+     *
+     * @param actor the client that has taken the rights away
      */
-    public static void ofLostRights(Connection connection, UUID account) throws SQLException {
+    public static void ofLostRights(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
+        Optional<UUID> heir = Origins.lockAccount(connection, actor);
+        boolean leavesNoHeir = heir.equals(Optional.of(account))
+                && Sql.first(connection, IS_DISABLED, row -> true, account).isPresent();
         Sql.run(connection, RELEASE_PROVIDERS, account);
-        suspend(connection, MARK_LOST, account);
+        Shares.passToGroups(connection, account);
+        Shares.deleteUnauthorized(connection, account);
+        suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
+        Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
+                account);
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }
 
     private static void suspend(Connection connection, String mark, Object... values) throws SQLException {
-        Effects.SUSPEND.apply(connection, Sql.rows(connection, mark, Effects.Row::of, values));
+        List<Effects.Row> rows = Sql.rows(connection, mark, Effects.Row::of, values);
+        Effects.SUSPEND.apply(connection, rows);
+        List<Effects.Row> roles = rows.stream().filter(row -> row.kind() == OriginKind.ROLE).toList();
+        if (!roles.isEmpty()) {
+            Sql.each(connection, LOCK_FORMER_MEMBERS,
+                    row -> ofSuspendedMember(connection, row.getObject(1, UUID.class), row.getInt(2)),
+                    Sql.array(connection, "bigint", roles, Effects.Row::number));
+        }
+    }
+
+    /** Suspends what a member has set up with a role that is now suspended, also the roles of further members. */
+    private static void ofSuspendedMember(Connection connection, UUID member, int space) throws SQLException {
+        Shares.passToGroups(connection, member);
+        suspend(connection, MARK_IN_SPACE, member, space);
+        Sql.run(connection, HAND_OVER, member);
     }
 }

@@ -1,7 +1,6 @@
 package apidrive.directory.rewind;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
@@ -24,6 +23,8 @@ import apidrive.directory.listing.Entry;
 import apidrive.directory.listing.FolderWalk;
 import apidrive.directory.listing.Listing;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 
 /** A private space at one moment. Paths are those of that moment. The calling method owns the transaction. */
 record Past(Connection connection, Found top, Instant moment) {
@@ -31,7 +32,7 @@ record Past(Connection connection, Found top, Instant moment) {
 
     private static final String START = """
             SELECT GREATEST(history_since, ?::timestamptz - make_interval(days => history_days)) FROM directory.space
-             WHERE space = ? AND (? OR account = ?::uuid)""";
+             WHERE space = ? AND (? OR 'manager ' || account = ANY (?))""";
     /** The limit ends a circle of folders, which the wrong clock of a node could cause. */
     private static final String PATH = """
             WITH RECURSIVE up (parent, keys) AS (
@@ -65,7 +66,7 @@ record Past(Connection connection, Found top, Instant moment) {
 
     /**
      * Returns the earliest moment of a space's history. Throws MALFORMED for a public space, and FORBIDDEN unless the
-     * caller is the owner or an administrator, with a credential that is not limited.
+     * caller is the owner, a manager or an administrator, with a credential that is not limited.
      */
     static Past oldest(Connection connection, String space, Caller caller, Instant now) throws SQLException {
         if (FilePath.isPublic(space)) {
@@ -74,9 +75,8 @@ record Past(Connection connection, Found top, Instant moment) {
         Found top = PathLookup.find(connection, new FilePath(space, List.of()), caller);
         List<String> subjects = caller.subjectList(connection);
         Instant start = Sql.first(connection, START, row -> Instants.instant(row, 1), now, top.space(),
-                caller.isStillAdministrator(subjects), subjects.isEmpty() ? null : caller.account().orElse(null))
-                .orElseThrow(() -> FORBIDDEN.because("only the owner of a space can look back and rewind; for the "
-                        + "space of a group, ask an administrator"));
+                caller.isStillAdministrator(subjects), connection.createArrayOf("text", subjects.toArray()))
+                .orElseThrow(() -> Roles.refusal(GroupRole.MANAGER, "look back and rewind"));
         return new Past(connection, top, start);
     }
 

@@ -36,7 +36,7 @@ import apidrive.directory.right.Caller;
 /**
  * Looks back at private spaces, and rewinds their folders. Thread-safe.
  *
- * <p>Methods throw FORBIDDEN unless the caller is the owner of the space or an administrator, MALFORMED for a public
+ * <p>Methods throw FORBIDDEN unless the caller is the owner, a manager or an administrator, MALFORMED for a public
  * space or a moment outside the history, and FILE_NOT_FOUND.
  */
 public final class Rewinds {

@@ -7,16 +7,20 @@ import java.util.Locale;
 
 /** What a member may do in the space of a group. Each role includes those before it. */
 public enum GroupRole {
-    /** Sees and reads the files, their versions and the trash. */
+    /** Sees and reads the files and their versions. */
     VIEWER,
-    /** Also adds, changes, deletes, restores and shares. All of that can be undone. */
+    /** Also adds, changes, deletes, restores and shares. A manager can undo all of that. */
     EDITOR,
-    /** Also decides about members, settings, storage and keys, and removes history. */
+    /** Also decides about members, settings, storage and encryption, rewinds, and removes history. */
     MANAGER;
 
     /** The name in the API and the database. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean includes(GroupRole other) {
+        return compareTo(other) >= 0;
     }
 
     /** Reads {@link #text()}. Throws MALFORMED. */

@@ -27,6 +27,16 @@ public final class Subjects {
         return ACCOUNT + id;
     }
 
+    /** The members of a group that have this role or a higher one. {@code owner} is its {@link #account} subject. */
+    public static String withRole(GroupRole role, String owner) {
+        return prefix(role) + owner.substring(ACCOUNT.length());
+    }
+
+    /** The part of a subject {@link #withRole} that comes before the id. */
+    static String prefix(GroupRole role) {
+        return role == GroupRole.VIEWER ? ACCOUNT : role.text() + " ";
+    }
+
     public static boolean isAccount(String subject) {
         return subject.startsWith(ACCOUNT);
     }

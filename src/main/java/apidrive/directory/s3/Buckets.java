@@ -24,7 +24,9 @@ import apidrive.directory.PathLookup;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Roles;
 
 /** Creates, lists and deletes S3 buckets. Methods throw BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Buckets {
@@ -117,6 +119,7 @@ public final class Buckets {
         Bucket.Versioning versioning = isEnabled ? Bucket.Versioning.ENABLED : Bucket.Versioning.SUSPENDED;
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
+            Roles.require(change.connection(), space, caller, GroupRole.MANAGER, "set the versioning of a bucket");
             if (!isEnabled && BucketLocks.find(change.connection(), bucket).isPresent()) {
                 throw BUCKET_STATE.because("versioning cannot be suspended in a bucket with object lock");
             }

@@ -11,12 +11,13 @@ import apidrive.directory.Bucket;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
-import apidrive.directory.access.BucketAccess;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Roles;
 import apidrive.directory.s3.LifecycleRule.Expiry;
 
 /**
@@ -79,7 +80,7 @@ public final class Lifecycles {
     private static LifecycleRows ownRules(Connection connection, String space, String name, Caller caller)
             throws SQLException {
         caller.limit().requireNone();
-        BucketAccess.requireOwner(connection, Bucket.path(space, name), caller);
+        Roles.require(connection, space, caller, GroupRole.MANAGER, "see or change lifecycle rules");
         return LifecycleRows.of(connection, Bucket.require(connection, space, name, caller, Right.DELETE));
     }
 }

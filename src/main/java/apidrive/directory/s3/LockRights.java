@@ -1,6 +1,5 @@
 package apidrive.directory.s3;
 
-import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.INVALID_RETENTION;
 
 import java.sql.Connection;
@@ -8,8 +7,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.history.History;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 
 /**
  * Who may lock, and for how long. A lock takes up the owner's quota and cannot be undone, so no share or bucket policy
@@ -21,10 +21,10 @@ final class LockRights {
     private LockRights() {
     }
 
-    /** Throws FORBIDDEN unless the caller's account owns the space, or is a member of its group. */
+    /** Throws FORBIDDEN unless the caller's account owns the space, or is a manager of its group. */
     static void requireOwner(Connection connection, String space, Caller caller) throws SQLException {
-        if (!History.isOwner(connection, space, caller.withoutLimit())) {
-            throw FORBIDDEN.because("only the owner of a bucket can change object locks in it");
+        if (!Roles.has(connection, space, caller.withoutLimit(), GroupRole.MANAGER)) {
+            throw Roles.refusal(GroupRole.MANAGER, "change object locks in it");
         }
     }
 

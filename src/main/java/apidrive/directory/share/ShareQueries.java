@@ -18,14 +18,14 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 
 /**
- * Finds the shares that are in force in the caller's space and in those of its groups. A limited credential finds
- * none. Thread-safe.
+ * Finds the shares that are in force in the caller's space and in those where it is an editor. A limited credential
+ * finds none. Thread-safe.
  */
 public final class ShareQueries {
     private static final String IN_FORCE = Share.SELECT + """
             WHERE share.space = ANY (ARRAY(
                       SELECT space FROM unnest(?::text[]) AS own (subject)
-                        JOIN directory.space ON account = substring(own.subject FROM '^account (.*)')::uuid))
+                        JOIN directory.space ON account = substring(own.subject FROM '^editor (.*)')::uuid))
               AND state = 'active'
             """;
     private static final String OF_ENTRY = IN_FORCE + "AND share.space = ? AND share.entry = ? ORDER BY created_at";

@@ -31,9 +31,8 @@ import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Argon2Hash;
 
 /**
- * Changes shares in place, so that a link keeps its URL and its count of downloads. Only the creator can change a
- * share: a share ends when its creator leaves the group, but would outlast a colleague who had widened it.
- * Thread-safe.
+ * Changes shares in place, so that a link keeps its URL and its count of downloads. A share can be changed
+ * by its creator, and in the space of a group also by the managers. Thread-safe.
  */
 public final class ShareUpdates {
     /** A share remembers each credential that has changed it, and credentials come and go. */
@@ -68,7 +67,8 @@ public final class ShareUpdates {
 
     /** Whether the caller's account may change this share. Only S3 changes that of a bucket. */
     public static boolean mayChange(Share share, Caller caller) {
-        return share.isCreatedBy(caller) && !share.subject().equals(Subjects.BUCKET);
+        return (share.isCreatedBy(caller) || share.management().includes(caller))
+                && !share.subject().equals(Subjects.BUCKET);
     }
 
     /** Changes the share with this id like {@link #update(Share, Update, Caller)}. */
@@ -109,7 +109,7 @@ public final class ShareUpdates {
         Sql.first(connection, LOCK, row -> true, share.id(), found.space());
         Share old = current(connection, found, share.id());
         if (!mayShare || !mayChange(old, caller)) {
-            throw FORBIDDEN.because("you can change only the shares that you created; delete it and share again");
+            throw FORBIDDEN.because("only its creator or a manager can change a share; delete it and share again");
         }
         if (old.isSuspended()) {
             throw FORBIDDEN.because("this share is suspended; keep it in the review first");

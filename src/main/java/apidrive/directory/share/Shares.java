@@ -32,15 +32,17 @@ import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.policy.LinkRules;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
+import apidrive.directory.right.Roles;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Argon2Hash;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.Secret;
 
 /**
- * Creates, lists and deletes shares. Only the owner of a space, the members of its group and administrators can share;
+ * Creates, lists and deletes shares. Only the owner of a space, the editors of its group and administrators can share;
  * recipients cannot share further. Thread-safe.
  */
 public final class Shares {
@@ -80,7 +82,7 @@ public final class Shares {
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
                       SELECT space FROM directory.membership JOIN directory.space ON account = group_id
-                       WHERE member = ?::uuid
+                       WHERE member = ?::uuid AND role <> 'viewer'
                        UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid)))
             ORDER BY id""";
     private static final String RECEIVED = Share.SELECT + """
@@ -97,8 +99,20 @@ public final class Shares {
     private static final String DELETE_ANONYMOUS = DELETE + "AND creator = ? AND share.subject !~ '^(account|link) '";
     private static final String DELETE_UNAUTHORIZED = DELETE + """
             AND creator = ? AND NOT (SELECT is_administrator FROM directory.account WHERE account = creator)
-            AND (SELECT account FROM directory.space WHERE space.space = share.space)
-                <> ALL (creator || ARRAY(SELECT group_id FROM directory.membership WHERE member = creator))""";
+            AND (SELECT account <> creator AND NOT is_group
+                   FROM directory.space JOIN directory.account USING (account) WHERE space.space = share.space)""";
+    /** The spaces of the groups in which the account {@code creator} cannot share. */
+    private static final String IN_LOST_GROUP = """
+            EXISTS (SELECT FROM directory.space JOIN directory.account AS team USING (account), directory.account AS me
+                     WHERE space.space = share.space AND team.is_group AND me.account = creator
+                       AND (me.is_disabled OR NOT me.is_administrator AND NOT EXISTS (
+                            SELECT FROM directory.membership
+                             WHERE member = creator AND group_id = team.account AND role <> 'viewer')))""";
+    private static final String DELETE_TO_SELF =
+            DELETE + "AND creator = ? AND share.subject = 'account ' || creator AND " + IN_LOST_GROUP;
+    private static final String PASS_TO_GROUPS = """
+            UPDATE directory.share SET creator = (SELECT account FROM directory.space WHERE space = share.space)
+             WHERE creator = ? AND\s""" + IN_LOST_GROUP;
 
     /** What a share allows, and until when. */
     public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
@@ -137,11 +151,14 @@ public final class Shares {
 
     /**
      * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do
-     * not get it, because they would still know it after leaving the group. Tokens of the drive have no account, so
-     * they get it only from {@link #secretOfNew}: a stolen one could otherwise read the links of all others.
+     * not get it, because they would still know it after leaving the group. Only when the group has inherited a link
+     * do its managers get it, with a session. Tokens of the drive have no account, so they get it only from
+     * {@link #secretOfNew}: a stolen one could otherwise read the links of all others.
      */
     public Optional<String> secret(Share share, Caller caller) {
-        return share.isCreatedBy(caller) && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
+        boolean isHeir = share.management().isInherited() && share.management().includes(caller)
+                && caller.session().isPresent();
+        return (share.isCreatedBy(caller) || isHeir) && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
     }
 
     /** Returns the secret of a link that the caller has just created. */
@@ -213,7 +230,16 @@ public final class Shares {
         }
     }
 
-    /** Deletes the shares that an account created in spaces where it may no longer share. */
+    /**
+     * Makes a group the creator of the shares that an account created in its space, if the account may no longer share
+     * there. They go on working, except those that the account gave to itself.
+     */
+    public static void passToGroups(Connection connection, UUID creator) throws SQLException {
+        Sql.run(connection, DELETE_TO_SELF, creator);
+        Sql.run(connection, PASS_TO_GROUPS, creator);
+    }
+
+    /** Deletes the shares that an account created in the spaces of other people, unless it is an administrator. */
     public static void deleteUnauthorized(Connection connection, UUID creator) throws SQLException {
         Sql.run(connection, DELETE_UNAUTHORIZED, creator);
     }
@@ -254,10 +280,10 @@ public final class Shares {
         Found found = PathLookup.require(connection, grant.path(), caller);
         String owner = owner(connection, grant.path());
         if (!mayShare(connection, owner, caller)) {
-            throw FORBIDDEN.because("you can share only what is in your own space or in that of your group");
+            throw Roles.refusal(GroupRole.EDITOR, "share what is in it");
         }
         if (subject.equals(owner)) {
-            throw MALFORMED.because("the owner of the space has all rights already");
+            throw MALFORMED.because("this space belongs to that person or group already");
         }
         Optional<Instant> end = link.isEmpty() ? grant.endsAt() : LinkRules.read(connection)
                 .admit(link.get().passwordHash().isPresent(), grant.endsAt(), change.now());
@@ -303,7 +329,8 @@ public final class Shares {
         boolean isAdministrator = Sql.first(connection, LOCK_CREATOR, row -> row.getBoolean(1), caller.account().get())
                 .orElse(false);
         boolean actsAsAdministrator = isAdministrator && caller.isAdministrator();
-        return actsAsAdministrator || caller.accountAndGroups(connection).contains(owner);
+        return actsAsAdministrator
+                || caller.accountAndGroups(connection).contains(Subjects.withRole(GroupRole.EDITOR, owner));
     }
 
     static String recipientAndRights(Share share) {

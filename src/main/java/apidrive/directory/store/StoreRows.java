@@ -18,6 +18,8 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 
 /** Reads rows of {@code store}. The calling method owns the transaction. */
 public final class StoreRows {
@@ -27,8 +29,10 @@ public final class StoreRows {
             recheck, is_suspended""";
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
     private static final String OWN_SPACE = """
-            SELECT space FROM directory.space
-             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
+            SELECT space, is_administrator OR 'manager ' || account = ANY (subjects)
+              FROM (SELECT ?::boolean, ?::text[]) AS caller (is_administrator, subjects), directory.space
+             WHERE name = ? AND account IS NOT NULL
+               AND (is_administrator OR 'account ' || account = ANY (subjects))""";
 
     private StoreRows() {
     }
@@ -71,11 +75,15 @@ public final class StoreRows {
         return Map.copyOf(values);
     }
 
-    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
+    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND and FORBIDDEN. */
     public static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
         String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
-        return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), text, caller.isAdministrator(),
-                caller.subjects(connection))
+        return Sql.first(connection, OWN_SPACE, row -> {
+            if (!row.getBoolean(2)) {
+                throw Roles.refusal(GroupRole.MANAGER, "see or change its storage, settings and webhooks");
+            }
+            return row.getInt(1);
+        }, caller.isAdministrator(), caller.subjects(connection), text)
                 .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
     }
 

@@ -29,7 +29,7 @@ import apidrive.directory.secret.MasterKey;
 /**
  * Adds, lists and removes the stores of users. A space is named by an {@code Optional}; empty means the shared stores,
  * which all spaces may use and only administrators manage. Methods throw NOT_FOUND unless the caller owns the space,
- * is in its group, or is an administrator. Changes also {@linkplain Caller#requireSignIn need a sign-in}.
+ * manages its group, or is an administrator. Changes also {@linkplain Caller#requireSignIn need a sign-in}.
  * Thread-safe.
  */
 public final class Stores implements StoreSecrets {

@@ -17,9 +17,10 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Trash;
-import apidrive.directory.history.History;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 
 /**
  * Reads the trash of a person's own space or group as a file manager shows it: with sizes, types and bytes, and
@@ -72,7 +73,7 @@ public final class DeletedFiles {
     private Page<Deleted> page(String space, Caller caller, long after, PageLimit limit, String columns) {
         Page<Trash.Item> page = trash.items(space, caller, after, limit);
         return page.items().isEmpty() ? Page.empty() : database.inSnapshot(connection -> {
-            if (!History.isOwner(connection, space, caller)) {
+            if (!Roles.has(connection, space, caller, GroupRole.VIEWER)) {
                 throw FORBIDDEN.because("only the owner of a space or a member of its group can open its trash");
             }
             Map<Long, Deleted> items = new LinkedHashMap<>();

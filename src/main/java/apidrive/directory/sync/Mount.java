@@ -15,7 +15,14 @@ import apidrive.directory.log.FolderTotal;
 public record Mount(Kind kind, String space, long entry, String key, boolean isWholeSpace, Instant createdAt,
         boolean isEncrypted, FolderTotal total) {
     /** Why the person has the files. */
-    public enum Kind { OWN, GROUP, SHARE }
+    public enum Kind {
+        OWN,
+        /** The person is an editor or a manager of the group. */
+        GROUP,
+        /** The person is a viewer of the group. */
+        VIEWED_GROUP,
+        SHARE
+    }
 
     private static final String OF_GROUP = " (group";
     private static final String OF_SHARE = " (from ";
@@ -39,9 +46,9 @@ public record Mount(Kind kind, String space, long entry, String key, boolean isW
      * @param attempt 0 at first, and one more for each name that is already in use
      */
     String name(int attempt) {
-        String mark = (kind == Kind.GROUP ? OF_GROUP : OF_SHARE + space) + (" " + entry).repeat(attempt) + ")";
+        String mark = (kind == Kind.SHARE ? OF_SHARE + space : OF_GROUP) + (" " + entry).repeat(attempt) + ")";
         if (isWholeSpace) {
-            return (kind == Kind.GROUP ? space : "All files") + mark;
+            return (kind == Kind.SHARE ? "All files" : space) + mark;
         }
         String safe = withSafeStart(key);
         return isFolder() ? FileName.withEnd(safe.substring(0, safe.length() - 1), mark, MAX_NAME_BYTES)

@@ -85,14 +85,14 @@ final class Mounts {
         return byName.get();
     }
 
-    /** Returns the total of the whole tree. Its tag also changes when a mount comes or goes. */
+    /** Returns the total of the whole tree. Its tag also changes when a mount comes, goes or changes its kind. */
     FolderTotal total() {
         Hasher tag = Hashing.sha256().newHasher();
         long bytes = 0;
         long files = 0;
         for (Mount mount : all) {
             if (!mount.isEncrypted()) {
-                tag.putLong(mount.entry()).putLong(mount.total().tag());
+                tag.putLong(mount.entry()).putLong(mount.total().tag()).putInt(mount.kind().ordinal());
                 bytes += mount.total().bytes();
                 files += mount.total().files();
             }

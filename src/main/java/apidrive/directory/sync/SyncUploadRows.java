@@ -18,7 +18,8 @@ import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.Change;
 import apidrive.directory.FilePath;
-import apidrive.directory.history.History;
+import apidrive.directory.right.GroupRole;
+import apidrive.directory.right.Roles;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.MultipartRows;
 import apidrive.directory.s3.ObjectKey;
@@ -68,7 +69,7 @@ final class SyncUploadRows {
         Sql.rows(change.connection(), LOCK, row -> row, space, id);
         delete(change, space, id);
         MultipartRows.requireFewEnough(change.connection(), space,
-                History.isOwner(change.connection(), file.space(), change.caller()));
+                Roles.has(change.connection(), file.space(), change.caller(), GroupRole.EDITOR));
         MultipartRows.insert(change, new Multipart(space, id, new ObjectKey(file.space(), "", file.toString()),
                 change.now(), NO_SETTINGS, Optional.empty()));
     }

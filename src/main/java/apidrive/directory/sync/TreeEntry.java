@@ -24,7 +24,7 @@ public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean
 
     /** Whether the person whose tree this is may share it. */
     public boolean mayShare(Caller caller) {
-        return kind != Mount.Kind.SHARE && !caller.limit().isLimited();
+        return (kind == Mount.Kind.OWN || kind == Mount.Kind.GROUP) && !caller.limit().isLimited();
     }
 
     /** The last name of the path; empty for the top. */

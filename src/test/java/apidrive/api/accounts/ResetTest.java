@@ -34,6 +34,15 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import apidrive.app.TestNode;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
@@ -43,15 +52,8 @@ import apidrive.common.wire.Document;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
-import com.google.common.util.concurrent.Uninterruptibles;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an intruder has set up must not work after a reset, until the owner keeps it. */
 class ResetTest {
@@ -882,8 +884,8 @@ class ResetTest {
     }
 
     private static String group(String name, String... members) {
-        admin.ok("POST", "/api/admin/accounts", "Name", name, "IsGroup", true);
-        List.of(members).forEach(member -> admin.ok("PUT", "/api/admin/accounts/" + name + "/members/" + member));
+        TestAccounts.createGroup(admin, name,
+                Stream.of(members).map(member -> member + ":manager").toArray(String[]::new));
         return name;
     }
 

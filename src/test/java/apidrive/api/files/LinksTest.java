@@ -263,7 +263,7 @@ class LinksTest {
     }
 
     @Test
-    void a_former_member_of_a_group_keeps_no_link() {
+    void a_former_member_leaves_links_to_the_group_and_keeps_no_share() {
         TestClient ben = invite(admin, "ben");
         admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
         admin.ok("PUT", "/api/admin/accounts/team/members/ada");
@@ -276,7 +276,8 @@ class LinksTest {
 
         admin.ok("DELETE", "/api/admin/accounts/team/members/ben");
 
-        assertThat(List.of(stranger.status("GET", ofBen), ben.status("GET", FILES + "team/"))).containsOnly(404);
-        assertThat(stranger.status("GET", ofAda)).isEqualTo(200);
+        assertThat(ben.status("GET", FILES + "team/")).isEqualTo(404);
+        assertThat(ben.read("/api/drive/shares")).doesNotContain(ofBen);
+        assertThat(List.of(stranger.status("GET", ofAda), stranger.status("GET", ofBen))).containsOnly(200);
     }
 }

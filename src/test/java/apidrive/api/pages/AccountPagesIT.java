@@ -135,6 +135,7 @@ class AccountPagesIT {
         browser.awaitText("Invited");
         browser.click("New group");
         browser.type("member:ben", Keys.SPACE);
+        browser.type("role:ben", "Manager");
         browser.type("name", "family", Keys.ENTER);
         browser.click("Edit family");
         browser.type("quota", "2.5");

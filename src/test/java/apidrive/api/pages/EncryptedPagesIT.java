@@ -206,7 +206,7 @@ class EncryptedPagesIT extends PageFixture {
 
     private static Computer member(String name) throws IOException {
         invite(administrator, name);
-        administrator.status("PUT", "/api/admin/accounts/family/members/" + name);
+        administrator.status("PUT", "/api/admin/accounts/family/members/" + name + "?role=manager");
         return Computer.login(folder, node.uri(""), name);
     }
 

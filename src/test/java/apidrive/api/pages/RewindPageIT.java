@@ -164,7 +164,7 @@ class RewindPageIT {
     }
 
     @Test
-    void only_an_owner_is_offered_the_rewind() {
+    void an_editor_of_a_group_is_not_offered_the_rewind() {
         browser.open(node.uri("/drive/#trash"));
         browser.awaitText("Rewind");
         browser.click("family");

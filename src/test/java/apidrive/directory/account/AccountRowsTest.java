@@ -120,7 +120,7 @@ class AccountRowsTest {
             accounts.update("ada", new Accounts.Update(Optional.of("Ada"), Optional.empty(), Optional.empty()),
                     asAda);
             accounts.setEmail("ada", Optional.of("ada@example.org"), asAda);
-            new Members(runner).add("team", "ada", ADMIN);
+            runner.run(connection -> Members.add(connection, "team", "ada", ADMIN));
             new Applications(runner).update(application, asAda);
             new AccountKeys(runner).delete(ada, asAda);
             new EncryptedSpaces(runner).stop("ada", ada, asAda);

@@ -20,15 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.s3.TestS3;
-import apidrive.app.TestNode;
-import apidrive.client.Computer;
-import apidrive.common.job.Threads;
-import apidrive.common.wire.Document;
-import apidrive.testing.Ports;
-import apidrive.testing.TestClient;
-import apidrive.testing.TestReceiver;
-import apidrive.testing.TestReceiver.Request;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +30,17 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.FilterRule;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
+
+import apidrive.api.s3.TestS3;
+import apidrive.app.TestNode;
+import apidrive.client.Computer;
+import apidrive.common.job.Threads;
+import apidrive.common.wire.Document;
+import apidrive.testing.Ports;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestReceiver;
+import apidrive.testing.TestReceiver.Request;
 
 /** Webhooks on a real node. Each test has its own accounts. */
 class WebhooksIT {
@@ -178,8 +180,7 @@ class WebhooksIT {
     void a_webhook_stops_when_its_creator_leaves_or_is_disabled() {
         TestClient leaver = invite(admin, "leaver");
         TestClient colleague = invite(admin, "colleague");
-        admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
-        List.of("leaver", "colleague").forEach(name -> admin.put("/api/admin/accounts/team/members/" + name, ""));
+        TestAccounts.createGroup(admin, "team", "leaver:manager", "colleague:manager");
         add(leaver, "team", "", "/");
         add(leaver, "leaver", "", "/");
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Models files, shares and the group {@code team}, and derives rights from them. Paths begin with the space. */
 final class RightsModel {
@@ -73,6 +74,9 @@ final class RightsModel {
 
     void leave(String person) {
         members.remove(person);
-        shares.removeIf(share -> share.creator().equals(person) && !owns(person, share.path()));
+        Predicate<Share> isLeft = share -> share.creator().equals(person) && !owns(person, share.path());
+        shares.removeIf(isLeft.and(share -> share.subject().equals(person)));
+        shares.replaceAll(share -> !isLeft.test(share) ? share
+                : new Share(share.id(), share.path(), share.subject(), share.rights(), "team"));
     }
 }

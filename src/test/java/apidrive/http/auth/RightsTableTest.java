@@ -10,20 +10,34 @@ import static apidrive.testing.TestFiles.share;
 import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+
+import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.PublicAccess;
+import apidrive.common.wire.Document;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
 import apidrive.drive.Pictures;
@@ -31,13 +45,8 @@ import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
 import apidrive.legacy.hifadhi.HifadhiProtocol;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every right against every route and protocol. A route without a row in these tables fails a test. */
 class RightsTableTest {
@@ -81,6 +90,29 @@ class RightsTableTest {
             change                  | POST /api/filesystem/info/~, PUT /api/filesystem/file/~/
             change                  | DELETE /api/v1/me/files/by-uid:~:/tags/a/
             delete                  | DELETE /api/v1/me/files/by-uid:~:""");
+    /** The lowest role that other requests need in a group; {@code ~} is its name. Files are in the rows above. */
+    private static final List<Row> BY_ROLE = rows("""
+            viewer  | GET groups/~/members, GET account/spaces/~, GET changes/~, GET encryption/spaces/~/members
+            editor  | POST shares, POST files/~/template/trashed?trash
+            editor  | POST /ocs/v2.php/apps/files_sharing/api/v1/shares?shareType=3&path=/~%20(group)/template/file
+            manager | PUT groups/~/members/owner, DELETE groups/~/members/owner, PUT account/spaces/~
+            manager | GET storage/spaces/~, GET webhooks/~, DELETE files/~/template/file?version=1
+            manager | GET files/~/template/?chart""");
+    /** The lowest role that requests of S3 need, with a key for the group's space. */
+    private static final Map<GroupRole, List<Consumer<S3Client>>> BY_S3 = Map.of(
+            GroupRole.VIEWER, List.of(S3Client::listBuckets,
+                    s3 -> s3.listObjectsV2(list -> list.bucket("template")),
+                    s3 -> s3.getObjectAsBytes(get -> get.bucket("template").key("file"))),
+            GroupRole.EDITOR, List.of(s3 -> s3.createBucket(create -> create.bucket("new")),
+                    s3 -> s3.putObject(put -> put.bucket("template").key("new"), RequestBody.empty()),
+                    s3 -> s3.createMultipartUpload(create -> create.bucket("template").key("large")),
+                    s3 -> s3.deleteObject(delete -> delete.bucket("template").key("deleted")),
+                    s3 -> s3.putBucketAcl(put -> put.bucket("template").acl("private"))),
+            GroupRole.MANAGER, List.of(s3 -> s3.deleteBucketLifecycle(delete -> delete.bucket("template")),
+                    s3 -> s3.putBucketVersioning(put -> put.bucket("template")
+                            .versioningConfiguration(set -> set.status("Enabled"))),
+                    s3 -> s3.getBucketNotificationConfiguration(get -> get.bucket("template")),
+                    s3 -> s3.createBucket(create -> create.bucket("locked").objectLockEnabledForBucket(true))));
     /** What other routes need; paths are relative to {@code /api/drive/}. All of {@code /api/admin} needs admin. */
     private static final List<Row> ROUTES = rows("""
             nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
@@ -113,6 +145,8 @@ class RightsTableTest {
             session | PATCH webhooks/{space}/{id}, DELETE webhooks/{space}/{id}, POST webhooks/{space}/{id}/retry
             session | PUT storage/spaces/{space}/policy, DELETE storage/spaces/{space}/stores/{id}
             session | PUT account/spaces/{name}
+            account | GET groups/{name}/members
+            session | PUT groups/{name}/members/{member}, DELETE groups/{name}/members/{member}
             session | POST account/devices, POST account/devices/check, POST account/devices/code
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | GET account/review, POST account/review/keep, POST account/review/remove
@@ -374,6 +408,64 @@ class RightsTableTest {
         }
     }
 
+    /** Hifadhi, SOS and dtfc know no groups. */
+    @ParameterizedTest
+    @EnumSource(GroupRole.class)
+    void each_role_has_exactly_its_rights_in_each_protocol(GroupRole role) {
+        List<String> rights = role == GroupRole.VIEWER ? List.of("see", "read") : Rights.ALL.texts();
+        String group = createGroup("guest", role);
+        Map.of(FILES + group + "/", BY_PATH, "/dav/" + group + "/", BY_DAV).forEach((url, rows) -> {
+            String folder = copyOfTemplate(group);
+            check(rows, rights, guestsProgram, url + folder, group, folder);
+        });
+        String synced = copyOfTemplate(group);
+        check(BY_DAV.stream().filter(row -> !row.method().equals("LOCK")).toList(), rights,
+                guestsProgram.with("Overwrite", "T"), "/remote.php/dav/files/guest/" + group + "%20(group)/" + synced,
+                group, synced);
+        String uid = "%08x%016x".formatted(
+                node.database().number("SELECT space FROM directory.space WHERE name = '" + group + "'"),
+                Long.parseLong(owner.ok("GET", FILES + group + "/template/file?info").get("Id", Object.class)
+                        .orElseThrow().toString()));
+
+        assertThat(BY_UID).allSatisfy(row -> assertThat(guest.status(row.method(), row.path().replace("~", uid)))
+                .isEqualTo(rights.containsAll(row.needs()) ? 200 : 403));
+    }
+
+    @ParameterizedTest
+    @EnumSource(GroupRole.class)
+    void each_decision_about_a_group_needs_the_role_of_its_row(GroupRole role) {
+        String group = createGroup("guest", role);
+        owner.write(FILES + group + "/template/file", "second version");
+        Map<String, Document> bodies = Map.of("PUT groups/~/members/owner", new Document().with("Role", "editor"),
+                "PUT account/spaces/~", new Document().with("HistoryDays", 40),
+                "POST shares", new Document().with("Space", group).with("Path", "template/"));
+
+        for (Row row : BY_ROLE) {
+            String url = row.route().replace("~", group);
+            Document body = bodies.get(row.method() + " " + row.path());
+            Reply reply = body != null ? guest.json(row.method(), url, body) : (url.startsWith("/ocs/")
+                    ? guestsProgram.with("OCS-APIRequest", "true") : guest).call(row.method(), url, null);
+
+            assertThat(reply.status() < 300 ? 200 : reply.status()).as("%s: %s", row, reply.text())
+                    .isEqualTo(role.includes(GroupRole.parse(row.needs().get(0))) ? 200 : 403);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(GroupRole.class)
+    void each_request_of_s3_needs_the_role_of_its_row(GroupRole role) {
+        try (TestS3 s3 = TestS3.on(node, role.text());
+                S3Client key = s3.limitedClient("Space", createGroup(role.text(), role))) {
+            BY_S3.forEach((needed, requests) -> requests.forEach(request -> {
+                if (role.includes(needed)) {
+                    request.accept(key);
+                } else {
+                    assertThatThrownBy(() -> request.accept(key)).hasMessageContaining("Status Code: 403");
+                }
+            }));
+        }
+    }
+
     @Test
     void unauthorized_clients_cannot_tell_which_files_exist() {
         List<Row> rows = Stream.concat(BY_PATH.stream(), rows("""
@@ -410,6 +502,11 @@ class RightsTableTest {
     }
 
     private static void check(List<Row> rows, List<String> rights, TestClient client, String url, String folder) {
+        check(rows, rights, client, url, "owner", folder);
+    }
+
+    private static void check(List<Row> rows, List<String> rights, TestClient client, String url, String space,
+            String folder) {
         for (Row row : rows) {
             Reply answer = row.send(client, url, folder);
             List<String> missing = row.needs().stream().filter(right -> !rights.contains(right)).toList();
@@ -424,13 +521,25 @@ class RightsTableTest {
             }
         }
         client.write(url + "file", "changed");
-        assertThat(owner.read(FILES + "owner/" + folder + "file"))
+        assertThat(owner.read(FILES + space + "/" + folder + "file"))
                 .isEqualTo(rights.contains("change") ? "changed" : "original");
     }
 
+    /** Creates a group that has the template, the owner as a manager, and one more member. Returns its name. */
+    private static String createGroup(String member, GroupRole role) {
+        String group = "group-" + UUID.randomUUID();
+        TestAccounts.createGroup(administrator(node), group, "owner:manager", member + ":" + role.text());
+        owner.ok("POST", FILES + "owner/template/?copy=template/&space=" + group);
+        return group;
+    }
+
     private static String copyOfTemplate() {
+        return copyOfTemplate("owner");
+    }
+
+    private static String copyOfTemplate(String space) {
         String folder = UUID.randomUUID() + "/";
-        owner.ok("POST", FILES + "owner/template/?copy=" + folder);
+        owner.ok("POST", FILES + space + "/template/?copy=" + folder);
         return folder;
     }
 

@@ -206,7 +206,7 @@ class CloudAccountsIT {
     @Test
     void only_a_store_that_its_owner_connected_allows_a_sign_in() {
         administrator.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
-        administrator.ok("PUT", "/api/admin/accounts/team/members/" + name);
+        administrator.ok("PUT", "/api/admin/accounts/team/members/" + name + "?role=manager");
         TestClient boss = invite(administrator, "boss");
         administrator.ok("PUT", "/api/admin/accounts/boss", "IsAdministrator", true);
 

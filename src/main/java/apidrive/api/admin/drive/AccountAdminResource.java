@@ -24,11 +24,13 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountFacts;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Members;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.policy.DirectoryPolicy;
+import apidrive.directory.right.GroupRole;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
@@ -58,13 +60,20 @@ public final class AccountAdminResource {
     @GET
     @Path("accounts")
     public StreamingOutput list(@Context HttpServletRequest request) {
-        Stream<Document> all = accounts.all().map(account -> new Document().with("Name", account.name())
+        Stream<Document> all = accounts.allWithFacts().map(one -> describe(one.getKey(), one.getValue()));
+        return out -> DocumentWriter.stream(all, request).write(new AdministratorAnswer(out, request));
+    }
+
+    private static Document describe(Account account, AccountFacts facts) {
+        return new Document().with("Name", account.name())
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())
                 .with("IsAdministrator", account.isAdministrator()).with("IsDisabled", account.isDisabled())
                 .with("HasPassword", account.hasPassword()).with("Members", account.members())
                 .with("Email", account.email().orElse(null)).with("HasSecondFactor", account.hasSecondFactor())
-                .with("CreatedAt", account.createdAt()));
-        return out -> DocumentWriter.stream(all, request).write(new AdministratorAnswer(out, request));
+                .with("Managers", facts.managers()).with("Viewers", facts.viewers())
+                .with("Used", facts.used()).with("Quota", facts.quota().orElse(null))
+                .with("SignedInAt", facts.signedInAt().orElse(null))
+                .with("CreatedAt", account.createdAt());
     }
 
     /** Creates a group, or an account and its invitation. Changes the {@code Policy} in the same transaction. */
@@ -121,11 +130,16 @@ public final class AccountAdminResource {
                 AccessFilter.actor(request));
     }
 
+    /** Without {@code role}, a new member becomes an editor, and another keeps its role. */
     @PUT
     @Path("accounts/{name}/members/{member}")
     public void addMember(@PathParam("name") String group, @PathParam("member") String member,
-            @Context HttpServletRequest request) {
-        members.add(group, member, AccessFilter.actor(request));
+            @QueryParam("role") String role, @Context HttpServletRequest request) {
+        if (role == null) {
+            members.add(group, member, AccessFilter.actor(request));
+        } else {
+            members.set(group, member, GroupRole.parse(role), AccessFilter.actor(request));
+        }
     }
 
     @DELETE

@@ -61,12 +61,13 @@ public final class FileProperties implements PropertySource {
      *
      * <p>The tag of a folder changes with the data fingerprint. After an upload, an app still has the folder's earlier
      * tag. If a restore brought that tag back, the app would find the loss only later, and take it for a deletion.
+     * The tag also changes with the role in a group, because an app reads rights again only in changed folders.
      */
     static String entityTag(TreeEntry entry, PersonalTree tree) {
         String tag = EntityTags.find(entry.resource())
                 .orElseThrow(() -> FORBIDDEN.because("you may not list '" + entry.path() + "'"));
-        return !entry.isFolder() ? tag
-                : "\"" + Hashing.farmHashFingerprint64().hashString(tag + tree.dataFingerprint(), UTF_8) + "\"";
+        return !entry.isFolder() ? tag : "\"" + Hashing.farmHashFingerprint64()
+                .hashString(tag + tree.dataFingerprint() + entry.kind(), UTF_8) + "\"";
     }
 
     /**
@@ -90,7 +91,7 @@ public final class FileProperties implements PropertySource {
     private static String mountType(TreeEntry entry) {
         return switch (entry.kind()) {
             case OWN -> "";
-            case GROUP -> "group";
+            case GROUP, VIEWED_GROUP -> "group";
             case SHARE -> "shared";
         };
     }

@@ -1,0 +1,61 @@
+package apidrive.api.admin.drive;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Departures;
+import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
+
+/** Lets a person leave. */
+@Path("/api/admin/accounts/{name}/departure")
+@Produces(Format.JSON_TYPE)
+public final class DepartureResource {
+    private final Departures departures;
+
+    public DepartureResource(Departures departures) {
+        this.departures = departures;
+    }
+
+    @GET
+    public Document preview(@PathParam("name") String name) {
+        Departures.Preview preview = departures.preview(name);
+        return new Document().with("HasFiles", preview.hasFiles()).with("IsEncrypted", preview.isEncrypted())
+                .with("HasObjectLock", preview.hasObjectLock()).with("Shares", preview.shares())
+                .with("GroupShares", preview.groupShares()).with("Credentials", preview.credentials())
+                .with("Stores", preview.stores()).with("IsLastAdministrator", preview.isLastAdministrator())
+                .with("LastManagerOf", preview.lastManagerOf()).with("LastKeyOf", preview.lastKeyOf());
+    }
+
+    @POST
+    @Consumes(Format.JSON_TYPE)
+    public Document leave(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(body).only("Files", "Successor", "IsDistrusted");
+        Departures.Leaver leaver = new Departures.Leaver(name, fields.flag("IsDistrusted").orElse(false));
+        Audit.Actor actor = AccessFilter.actor(request);
+        boolean isDeleted = switch (fields.required("Files")) {
+            case "hand-over" -> {
+                departures.handOver(leaver, fields.required("Successor"), actor);
+                yield true;
+            }
+            case "keep" -> {
+                departures.disable(leaver, actor);
+                yield false;
+            }
+            case "delete" -> departures.deleteWithFiles(leaver, actor);
+            default -> throw MALFORMED.because("Files must be hand-over, keep or delete");
+        };
+        return new Document().with("IsDeleted", isDeleted);
+    }
+}

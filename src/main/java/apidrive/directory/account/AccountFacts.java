@@ -1,0 +1,67 @@
+package apidrive.directory.account;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Streams;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+
+/**
+ * What the list of people shows beyond an {@link Account}. Reading it scans no space.
+ *
+ * @param used       the bytes that count against the quota; without one, those of the files about a second ago
+ * @param signedInAt the last sign-in, or the last use of a session, device or key; empty if there was none in a year
+ * @param managers   the names of a group's managers, sorted
+ * @param viewers    the names of a group's viewers, sorted
+ */
+public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> signedInAt, List<String> managers,
+        List<String> viewers) {
+    /** For an account that has been deleted meanwhile. */
+    private static final AccountFacts NONE =
+            new AccountFacts(0, Optional.empty(), Optional.empty(), List.of(), List.of());
+    private static final int BATCH = 200;  // accounts in a statement
+    private static final String WITH_ROLE = """
+            ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
+                   WHERE group_id = me.account AND role = '%1$s' ORDER BY name) AS %1$ss""";
+    private static final String FIND = """
+            SELECT account, quota, directory.used_outside(account) + COALESCE(used, (
+                       SELECT bytes FROM directory.total WHERE space = own.space AND entry = (
+                           SELECT entry FROM directory.entry
+                            WHERE space = own.space AND parent IS NULL AND key = '/')), 0),
+                   GREATEST((SELECT max(at) FROM directory.audit
+                              WHERE actor = me.name COLLATE "default" AND at >= me.created_at AND NOT is_group
+                                AND action IN ('sign-in', 'set-password') AND outcome = '%s'),
+                            (SELECT max(used_at) FROM directory.session WHERE account = me.account),
+                            (SELECT max(used_at) FROM directory.credential WHERE account = me.account)),
+                   %s, %s
+              FROM directory.account AS me JOIN directory.space AS own USING (account) WHERE account = ANY (?)"""
+            .formatted(Audit.DONE, WITH_ROLE.formatted("manager"), WITH_ROLE.formatted("viewer"));
+
+    /** Returns each account with its facts, in the same order. Reads them in batches. */
+    static Stream<Map.Entry<Account, AccountFacts>> of(Database database, Stream<Account> accounts) {
+        return Streams.stream(Iterators.partition(accounts.iterator(), BATCH)).flatMap(batch -> {
+            Map<UUID, AccountFacts> found = new HashMap<>();
+            database.run(connection -> Sql.each(connection, FIND,
+                    row -> found.put(row.getObject(1, UUID.class), read(row)),
+                    Sql.array(connection, "uuid", batch, Account::id)));
+            return batch.stream().map(account -> Map.entry(account, found.getOrDefault(account.id(), NONE)));
+        });
+    }
+
+    private static AccountFacts read(ResultSet row) throws SQLException {
+        return new AccountFacts(row.getLong(3), Optional.ofNullable(row.getObject(2, Long.class)),
+                Instants.nullable(row, 4), Sql.list(row, "managers", String.class),
+                Sql.list(row, "viewers", String.class));
+    }
+}

@@ -1,0 +1,212 @@
+package apidrive.api.accounts;
+
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.createGroup;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import apidrive.api.sync.SyncApp;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
+
+/** A group with a manager, an editor and a viewer. RightsTableTest has the rights of each role. */
+class GroupsTest {
+    private static final String REVIEW = "/api/drive/account/review";
+
+    private static TestNode node;
+    private static TestClient admin;
+    private static TestClient stranger;
+
+    private final String team = "team-" + UUID.randomUUID();
+    private final String file = FILES + team + "/plan";
+    private final SyncApp manager = SyncApp.invite(admin, "manager");
+    private final SyncApp editor = SyncApp.invite(admin, "editor");
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of());
+        admin = administrator(node);
+        stranger = TestClient.of(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void createTeam() {
+        createGroup(admin, team, manager.name() + ":manager", editor.name() + ":editor");
+        editor.browser().write(file, "text");
+    }
+
+    @Test
+    void the_last_manager_stays_until_there_is_another() {
+        assertThat(setRole(manager, manager, "editor").problem()).contains("last-manager");
+        manager.browser().delete(member(manager)).is(409);
+        setRole(manager, editor, "manager").is(204);
+
+        List<SyncApp> both = List.of(manager, editor);
+        assertThat(TestClient.concurrently(2, n -> both.get(n).browser().delete(member(both.get(n))).status()))
+                .containsExactlyInAnyOrder(204, 409);
+    }
+
+    @Test
+    void neither_an_app_password_nor_a_stranger_changes_members() {
+        SyncApp outsider = SyncApp.invite(admin, "outsider");
+
+        manager.client().json("PUT", member(outsider), "Role", "viewer").is(403);
+        setRole(outsider, outsider, "viewer").is(404);
+        outsider.browser().get("/api/drive/groups/" + team + "/members").is(404);
+    }
+
+    @Test
+    void what_an_editor_deletes_stays_in_the_trash_until_a_manager_removes_it() {
+        editor.browser().delete(file);
+        String item = FILES + team + "/?trash=" + trash().get(0).get("Number", Object.class).orElseThrow();
+
+        editor.browser().delete(item).is(403);
+        manager.browser().delete(item).is(204);
+        assertThat(trash()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"viewer", "removed", "disabled", "deleted"})
+    void a_link_outlives_its_creator_and_passes_to_the_managers(String fate) {
+        String link = createLink(editor.browser(), team + "/plan");
+        share(editor.browser(), team + "/plan", "With", editor.name(), "Rights", List.of("read", "change"));
+        assertThat(shares(manager)).noneMatch(one -> one.text("Url").isPresent());
+
+        switch (fate) {
+            case "viewer" -> setRole(manager, editor, fate).is(204);
+            case "removed" -> manager.browser().delete(member(editor)).is(204);
+            case "disabled" -> admin.ok("PUT", "/api/admin/accounts/" + editor.name(), "IsDisabled", true);
+            default -> admin.ok("DELETE", "/api/admin/accounts/" + editor.name());
+        }
+
+        assertThat(stranger.read(link)).isEqualTo("text");
+        assertThat(shares(manager)).singleElement().satisfies(one -> {
+            assertThat(one.text("Url").orElseThrow()).endsWith(link);
+            manager.browser().ok("PATCH", "/api/drive/shares/" + one.text("Id").orElseThrow(), "MaxDownloads", 5);
+        });
+        assertThat(editor.browser().write(file, "changed")).isIn(401, 403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"the creator", "the remover", "a manager"})
+    void a_reset_suspends_the_link_of_a_former_member(String whose) {
+        SyncApp remover = SyncApp.invite(admin, "remover");
+        admin.ok("PUT", "/api/admin/accounts/" + remover.name(), "IsAdministrator", true);
+        String link = createLink(editor.browser(), team + "/plan");
+        remover.browser().delete(member(editor)).is(204);
+
+        TestClient afterReset = reset(Map.of("the creator", editor, "the remover", remover, "a manager", manager)
+                .get(whose));
+
+        stranger.get(link).is(404);
+        (whose.equals("the creator") ? manager.browser() : afterReset)
+                .ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        stranger.get(link).is(200);
+    }
+
+    @Test
+    void the_reset_of_a_manager_suspends_the_members_that_came_through_it_and_their_links() {
+        SyncApp first = SyncApp.invite(admin, "first");
+        SyncApp second = SyncApp.invite(admin, "second");
+        String honest = createLink(editor.browser(), team + "/plan");
+        setRole(manager, first, "manager").is(204);
+        setRole(first, second, "manager").is(204);
+        second.browser().delete(member(first)).is(204);  // now each has its role from the other
+        setRole(second, first, "editor").is(204);
+        String link = createLink(first.browser(), team + "/plan");
+
+        TestClient owner = reset(manager);
+
+        assertThat(List.of(first, second)).allMatch(one -> one.browser().get(file).status() == 404);
+        assertThat(List.of(stranger.get(link).status(), stranger.get(honest).status())).containsExactly(404, 200);
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        assertThat(owner.get("/api/drive/groups/" + team + "/members").documents())
+                .map(one -> one.text("Role").orElseThrow()).containsExactly("editor", "editor", "manager", "manager");
+        stranger.get(link).is(200);
+    }
+
+    @Test
+    void members_stay_when_the_manager_that_added_them_leaves() {
+        SyncApp added = SyncApp.invite(admin, "added");
+        setRole(manager, added, "viewer").is(204);
+
+        admin.ok("DELETE", "/api/admin/accounts/" + manager.name());
+
+        assertThat(added.browser().read(file)).isEqualTo("text");
+    }
+
+    @Test
+    void a_sync_app_learns_of_a_new_role_in_every_folder() {
+        editor.browser().write(FILES + team + "/a/b/c", "text");
+        String deep = team + " (group)/a/b/";
+        List<String> tags = List.of(editor.property("", "d:getetag"), editor.property(deep, "d:getetag"));
+        assertThat(editor.property(deep, "oc:permissions")).isEqualTo("RGDNVCK");
+
+        setRole(manager, editor, "viewer").is(204);
+
+        assertThat(tags).doesNotContain(editor.property("", "d:getetag"), editor.property(deep, "d:getetag"));
+        assertThat(editor.list(deep, "oc:permissions")).containsExactly(Map.entry("c", "G"));
+        assertThat(editor.property(deep, "oc:permissions")).isEqualTo("G");
+    }
+
+    @Test
+    void a_share_gives_a_viewer_more_in_one_folder() {
+        editor.browser().write(FILES + team + "/inbox/first", "text");
+        setRole(manager, editor, "viewer").is(204);
+
+        share(manager.browser(), team + "/inbox/", "With", editor.name(), "Rights", List.of("add"));
+
+        editor.browser().put(FILES + team + "/inbox/new", "text").is(201);
+        editor.browser().put(FILES + team + "/new", "text").is(403);
+        assertThat(shares(editor)).isEmpty();
+    }
+
+    private String member(SyncApp person) {
+        return "/api/drive/groups/" + team + "/members/" + person.name();
+    }
+
+    private Reply setRole(SyncApp actor, SyncApp person, String role) {
+        return actor.browser().json("PUT", member(person), "Role", role);
+    }
+
+    private List<Document> trash() {
+        return entries(editor.browser().ok("GET", FILES + team + "/?trash"));
+    }
+
+    private static List<Document> shares(SyncApp person) {
+        return entries(person.browser().ok("GET", "/api/drive/shares"));
+    }
+
+    static List<Document> entries(Document page) {
+        List<?> all = page.get("Entries", List.class).orElseThrow();
+        return all.stream().map(Document.class::cast).toList();
+    }
+
+    private static TestClient reset(SyncApp person) {
+        String token = tokenOf(admin.ok("POST", "/api/admin/accounts/" + person.name() + "/password-link"));
+        return stranger.session(
+                stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", PASSWORD));
+    }
+}

@@ -1,0 +1,135 @@
+package apidrive.api.pages;
+
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+
+import apidrive.app.TestNode;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
+
+/** Roles and a departure in the browser. Mara's role changes, and at last she is an administrator. */
+class GroupPagesIT {
+    private static final String MARA = "/api/admin/accounts/marketing/members/mara?role=";
+
+    @TempDir
+    static Path folder;
+    private static TestNode node;
+    private static PageBrowser browser;
+    private static TestClient admin;
+    private static TestClient tom;
+
+    @BeforeAll
+    static void signIn() {
+        browser = new PageBrowser(folder);
+        node = TestNode.start(Map.of());
+        admin = TestAccounts.administrator(node);
+        tom = invite(admin, "tom");
+        invite(admin, "mara");
+        admin.ok("POST", "/api/admin/accounts", "Name", "jonas", "DisplayName", "Jonas Weber");
+        admin.ok("PUT", "/api/admin/accounts/tom", "DisplayName", "Tom Baker");
+        TestAccounts.createGroup(admin, "marketing", "tom:manager", "mara:viewer");
+        for (String space : List.of("marketing", "tom")) {
+            List.of("plan.txt", "draft.txt").forEach(name -> tom.write(FILES + space + "/" + name, "text"));
+            tom.ok("POST", FILES + space + "/draft.txt?trash");
+            TestFiles.createLink(tom, space + "/plan.txt");
+        }
+        browser.size(1280, 900);
+        browser.open(node.uri("/account/"));
+        browser.type("name", "mara", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.awaitText("marketing");
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @Test
+    void pages_offer_each_role_what_it_can_do_and_a_person_leaves() {
+        viewerOnlyReads();
+        editorDeletesNothingForGood();
+        managerRunsTheMembers();
+        administratorLetsTomLeave();
+    }
+
+    private static void viewerOnlyReads() {
+        show("/drive/#files/marketing/", "You are a viewer");
+        browser.click("Actions: plan.txt");
+        browser.awaitText("Download");
+        assertThat(browser.text()).doesNotContain("Upload", "New folder", "Rename", "Move", "Delete", "Rewind",
+                "\nShare\n");
+        browser.screenshot("group-viewer");
+        show("/account/#storage", "marketing");
+        assertThat(browser.text()).containsOnlyOnce("Keep versions for");
+    }
+
+    private static void editorDeletesNothingForGood() {
+        admin.ok("PUT", MARA + "editor");
+        show("/drive/#trash/marketing", "draft.txt");
+        assertThat(browser.text()).doesNotContain("Empty trash", "Rewind");
+    }
+
+    private static void managerRunsTheMembers() {
+        admin.ok("PUT", MARA + "manager");
+        show("/drive/#files/marketing/", "Rewind");
+        browser.click("Members");
+        browser.click("Add a member");
+        browser.type("person", "jonas");
+        browser.screenshot("group-add-member");
+        browser.click("Add");
+        browser.awaitElement(By.cssSelector("[aria-label='Role: Jonas Weber']")).sendKeys("Viewer");
+        browser.await("the new role", () -> tom.read("/api/drive/groups/marketing/members").contains("viewer"));
+        browser.assertFitsAndIsAccessible("group-members");
+    }
+
+    private static void administratorLetsTomLeave() {
+        admin.ok("PUT", MARA + "editor");
+        admin.ok("PUT", "/api/admin/accounts/mara", "IsAdministrator", true);
+        show("/admin/#people", "Last sign-in");
+        browser.screenshot("people");
+        browser.click("Edit marketing");
+        browser.awaitText("Also decides");
+        browser.assertFitsAndIsAccessible("people-group");
+        show("/admin/#people", "Last sign-in");
+        browser.click("Edit tom");
+        browser.click("Open trash");
+        browser.awaitText("draft.txt");
+        browser.awaitText("Empty trash");
+        browser.screenshot("people-trash");
+
+        show("/admin/#people", "Last sign-in");
+        browser.click("Edit tom");
+        browser.click("Leaves…");
+        browser.type("successor", "mara");
+        browser.type("manager:marketing", "Jonas");
+        browser.assertFitsAndIsAccessible("people-leaves");
+        browser.click("Let them leave");
+        browser.awaitText("Tom Baker has left");
+
+        show("/drive/#files/tom/", "plan.txt");
+        assertThat(browser.text()).contains("Files of Tom Baker", "1 link");
+        assertThat(admin.read("/api/admin/accounts")).contains("\"Managers\":[\"jonas\"]");
+    }
+
+    /** Loads a page anew, also if only its fragment differs. */
+    private static void show(String page, String words) {
+        browser.driver.get("about:blank");
+        browser.driver.get(node.uri(page).toString());
+        browser.awaitText(words);
+    }
+}
