@@ -5,12 +5,14 @@ import { DriveUnavailable } from '../shared/http.js';
 import { faceTile, icon } from '../shared/icons.js';
 import { router, errorCard, reviewNotice } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
+import { finishSignOn, isBackFromProvider } from '../shared/sign-on.js';
 import { consentForm } from './consent.js';
 import { deviceConsent } from './device-consent.js';
 import { forgottenPasswordForm } from './email.js';
 import { restorePlace } from './provider-trip.js';
 import { requiredFactor } from './second-factor.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
+import { signOnFailure } from './sign-on.js';
 import { apps } from './views/apps.js';
 import { devices } from './views/devices.js';
 import { groups } from './views/groups.js';
@@ -27,13 +29,16 @@ const byId = (id) => document.getElementById(id);
 
 const show = router(async () => {
   const session = await loadSession();
+  if (isBackFromProvider()) {
+    return finishSignOn().then(({ place, failure }) => (failure ? signOnFailure(failure, place) : goTo(place)));
+  }
   const [wanted, ...rest] = location.hash.slice(1).split('/');
   const isPasswordLink = wanted.startsWith('apidrive_');
   const isSignedIn = session.Account !== null && !isPasswordLink;
   if (!isSignedIn && await missingDirectory()) {
     throw new DriveUnavailable(); // a form could not work
   }
-  byId('side').hidden = !isSignedIn || ['authorize', 'connect', 'provider-failed'].includes(wanted);
+  byId('side').hidden = !isSignedIn || ['authorize', 'connect', 'program', 'provider-failed'].includes(wanted);
   byId('sign-out').hidden = !isSignedIn && !session.NeedsSecondFactor;
   if (isPasswordLink) {
     return passwordLinkForm(wanted, startOver);
@@ -49,10 +54,10 @@ const show = router(async () => {
   }
   if (!isSignedIn) {
     return wanted === 'register' && session.Registration ? registrationForm(startOver)
-      : signInForm(session, show, wanted === 'connect');
+      : signInForm(session, show, ['connect', 'program'].includes(wanted));
   }
-  if (wanted === 'connect') {
-    return deviceConsent(session, rest.join('/'));
+  if (wanted === 'connect' || wanted === 'program') {
+    return deviceConsent(session, wanted, rest.join('/'));
   }
   if (wanted === 'authorize') {
     return consentForm(session, rest.join('/'));
@@ -90,10 +95,15 @@ function startOver(session) {
   return show();
 }
 
-/** Goes to the page that asked for the sign-in, or to the files. Never resolves: there is nothing to show here. */
+/** Goes to the page that asked for the sign-in, or to the files. */
 function proceed() {
   const back = BACK.exec(location.hash);
-  location.replace(back ? `../${back[1]?.replace(/^(view|drive)\//i, '$&#') ?? ''}` : '../drive/');
+  return goTo(back ? `../${back[1]?.replace(/^(view|drive)\//i, '$&#') ?? ''}` : '../drive/');
+}
+
+/** Never resolves: there is nothing to show here. */
+function goTo(place) {
+  location.replace(place);
   return new Promise(() => {});
 }
 

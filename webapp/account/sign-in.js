@@ -7,21 +7,26 @@ import {
 import { CodeNeeded, drive, withMessages, send } from '../shared/http.js';
 import { pageCard } from '../shared/parts.js';
 import { signIn, startSession } from '../shared/session.js';
+import { loadSignOn, signOnForm } from '../shared/sign-on.js';
 import { rememberPlace, returnAddress } from './provider-trip.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 
 export async function signInForm(session, done, isForDevice) {
-  const providers = await send('GET', drive('storage/providers'));
+  const [providers, { Oidc, Ldap, IsOnlyWayIn }] =
+    await Promise.all([send('GET', drive('storage/providers')), loadSignOn()]);
+  const others = [(!IsOnlyWayIn || Ldap) && passwordForm(done, Oidc ? '' : 'primary'),
+    !IsOnlyWayIn && providers.length > 0 && providerLinks(providers),
+    !IsOnlyWayIn && el('p', { class: 'note' }, help(session))].filter(Boolean);
   return pageCard('Sign in', isForDevice ? 'An app asks for access to your files. Sign in, then decide.'
     : 'Keep files private, and share them with people or by link.',
-    passwordForm(done),
-    providers.length > 0 && providerLinks(providers),
-    el('p', { class: 'note' }, help(session)));
+    ...(Oidc ? [signOnForm(`Sign in with ${Oidc}`), others.length > 0
+      && el('details', {}, el('summary', {}, 'Sign in with a password'), el('div', { class: 'stack' }, others))]
+      : others));
 }
 
 /** The field for the code appears when the server asks for it. */
-function passwordForm(done) {
+function passwordForm(done, kind) {
   const stay = option('Stay signed in', { type: 'checkbox', name: 'stay' }, 'For 30 days. Not on a shared computer.');
   const askForCode = () => {
     const label = codeField();
@@ -32,7 +37,7 @@ function passwordForm(done) {
     field('Name or e-mail address', { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
     field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),
     stay,
-  ], [submit('Sign in')], (values) => signIn(values.name, values.password, values.code, 'stay' in values)
+  ], [submit('Sign in', kind)], (values) => signIn(values.name, values.password, values.code, 'stay' in values)
     .then(done, (failure) =>
       (failure instanceof CodeNeeded && !('code' in values) ? askForCode() : Promise.reject(failure))));
 }

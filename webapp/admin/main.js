@@ -3,6 +3,7 @@
 import { CodeNeeded, DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
 import { sentence } from '../shared/format.js';
 import { missingDirectory, signIn } from '../shared/session.js';
+import { loadSignOn, signOnForm } from '../shared/sign-on.js';
 import * as api from './api.js';
 import { isStorageServer, lacksDirectory, needsDirectory, showSignInForms } from './directory.js';
 import { el, head } from './dom.js';
@@ -119,9 +120,12 @@ async function showSignIn(reason) {
   closeView();
   closeView = () => {};
   const directory = await missingDirectory();
+  const { Oidc } = directory ? {} : await loadSignOn().catch(() => ({})); // the other forms work without it
   if (render !== latestRender) {
     return;
   }
+  byId('sign-on').replaceChildren(Oidc ? signOnForm(`Sign in with ${Oidc}`) : '');
+  byId('password-form').querySelector('button').classList.toggle('quiet', Boolean(Oidc));
   showSignInForms(directory, reason);
   if (directory && !isStorageServer(directory)) {
     setTimeout(async () => {

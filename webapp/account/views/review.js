@@ -122,7 +122,8 @@ function itemRow(item, session, reload) {
 
 /** For example "Set up 14 Dec with the app password “laptop”, from 203.0.113.7". */
 function originOf({ CreatedAt, CreatedBy, CredentialKind, CredentialName, Client }, session) {
-  const unnamed = { password: 'the password', provider: 'a cloud account', 'new-account': 'the account' };
+  const unnamed = { password: 'the password', provider: 'single sign-on or a cloud account',
+    'new-account': 'the account' };
   const credential = unnamed[CredentialKind] ?? `the ${CREDENTIALS[CredentialKind]} “${CredentialName}”`;
   const author = [session.Account, CredentialName, 'everybody'].includes(CreatedBy) ? '' : ` by ${CreatedBy}`;
   return `Set up ${date(CreatedAt)}${author} with ${credential}, from ${Client}`;

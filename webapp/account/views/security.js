@@ -9,8 +9,10 @@ import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
 import { date } from '../../shared/format.js';
+import { loadSignOn } from '../../shared/sign-on.js';
 import { emailSection } from '../email.js';
 import { factorSection } from '../second-factor.js';
+import { providerSection } from '../sign-on.js';
 
 const SESSIONS = drive('account/sessions');
 // The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.
@@ -22,13 +24,14 @@ export const security = {
   title: 'Security',
   icon: 'lock',
   async build({ session, reload }) {
-    const [sessions, factor, email] =
-      await Promise.all([send('GET', SESSIONS), factorSection(reload), emailSection(session, reload)]);
+    const [sessions, factor, email, signOn] =
+      await Promise.all([send('GET', SESSIONS), factorSection(reload), emailSection(session, reload), loadSignOn()]);
     sessions.sort((one, other) => other.IsCurrent - one.IsCurrent);
     return [head('Security', `You sign in as ${session.Account}.`),
-      el('section', { class: 'part' }, el('div', { class: 'head' },
-        el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out everywhere else.')),
-        button('Change password', () => changePassword(session, reload)))),
+      signOn.OwnProvider ? providerSection(signOn, session, reload) : el('section', { class: 'part' },
+        el('div', { class: 'head' },
+          el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out everywhere else.')),
+          button('Change password', () => changePassword(session, reload)))),
       factor, email,
       el('section', { class: 'part' }, el('div', { class: 'head' },
         el('div', {}, el('h2', {}, 'Where you are signed in'),
@@ -62,7 +65,7 @@ function changePassword(session, reload) {
 
 function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, reload) {
   const name = device(UserAgent ?? '');
-  const end = () => confirmAction(`Sign out ${name}?`, 'It needs your password to sign in again.', 'Sign out',
+  const end = () => confirmAction(`Sign out ${name}?`, 'It must then sign in again.', 'Sign out',
     () => send('DELETE', `${SESSIONS}/${Id}`).then(reload));
   return row({ tile: iconTile('screen'), name,
     about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}` },

@@ -5,6 +5,7 @@ import { mail } from './settings/mail.js';
 import { rules } from './settings/rules.js';
 import { secondFactor } from './settings/second-factor.js';
 import { server } from './settings/server.js';
+import { signOn } from './settings/sign-on.js';
 import { tokens } from './settings/tokens.js';
 
 export const settings = {
@@ -13,6 +14,7 @@ export const settings = {
   sections: {
     rules,
     links,
+    'sign-on': signOn,
     'second-factor': secondFactor,
     mail,
     tokens,

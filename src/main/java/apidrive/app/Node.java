@@ -74,6 +74,7 @@ public final class Node implements AutoCloseable {
     private final MembershipModule network;
     private final PolicyModule policy;
     private final AccessModule access;
+    private final SignOnModule signOn;
     private final ReplicationModule replication;
     private final OwnerModule owners;
     private final ClientLeases leases;
@@ -125,6 +126,7 @@ public final class Node implements AutoCloseable {
         Readiness readiness = createReadiness();
         this.policy = new PolicyModule(context, network);
         this.access = new AccessModule(context, traffic.addresses(), policy);
+        this.signOn = new SignOnModule(context);
         this.replication = new ReplicationModule(context, chunks, network);
         this.owners = new OwnerModule(context, chunks.service(), network, policy.policies(), traffic.limits());
         this.leases = new ClientLeases(replication.chunks(), owners.limits(), access.authenticator());
@@ -184,6 +186,7 @@ public final class Node implements AutoCloseable {
             context.directory().close();
             stores.close();
             access.close();
+            signOn.close();
             drive.close();
             pieces.close();
             objects.close();
@@ -234,6 +237,7 @@ public final class Node implements AutoCloseable {
             pieces.start(jobs);
             drive.start(jobs);
             dumps.start(jobs);
+            signOn.start(jobs);
             admin.startWithDirectory();
         }
         registerMetrics(config);
@@ -278,6 +282,7 @@ public final class Node implements AutoCloseable {
                 new HealthResource(readiness, context.directory().connection(), context.disk(), context.metrics())));
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
+        all.addAll(signOn.resources(access.authenticator()));
         all.add(backup.resource());
         all.add(drive.webhookResource());
         all.addAll(owners.resources(drive.directory()));

@@ -31,8 +31,12 @@ public final class Cli {
     }
 
     public static Run run(Object... arguments) {
+        return runShowingErrors(new StringWriter(), arguments);
+    }
+
+    /** Runs a command whose messages another thread reads from {@code err} meanwhile. */
+    public static Run runShowingErrors(StringWriter err, Object... arguments) {
         StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
         CommandLine commands = ApiDriveCommand.commandLine();
         commands.setOut(new PrintWriter(out, true));
         commands.setErr(new PrintWriter(err, true));

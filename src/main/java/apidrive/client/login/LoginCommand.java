@@ -1,8 +1,6 @@
 package apidrive.client.login;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -10,7 +8,6 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import apidrive.client.cli.Subcommand;
-import apidrive.client.cli.UserFolders;
 import apidrive.client.crypto.Keyring;
 import apidrive.client.files.DrivePath;
 import apidrive.client.http.DriveNodes;
@@ -23,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code login}: exchanges a name and a password for a token, and saves the token. */
+/** {@code login}: exchanges a password, or the consent in a browser, for a token, and saves the token. */
 @Command(name = "login", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Logs in to a server, so that other commands need no --server.",
     "Saves a token for this computer, but not your password. Replaces an earlier login."}, footer = {
@@ -45,6 +42,10 @@ public final class LoginCommand extends Subcommand {
             + "code. Default: ask for it, if your account has a second factor.")
     private String code;
 
+    @Option(names = "--browser", description = "Signs in through a link that you open in a browser. Default if the "
+            + "server has single sign-on, and you give neither --user nor --password-file.")
+    private boolean wantsBrowser;
+
     @Option(names = "--folder", paramLabel = "PATH", description = "Limits the token to a folder that exists, such as "
             + "drive:/backups/ or drive:@team/.")
     private String folder;
@@ -61,15 +62,19 @@ public final class LoginCommand extends Subcommand {
         if (server.isInsecure()) {
             warn(server + " does not use https: others on the network can read your password, token and files");
         }
-        String name = (user == null ? Prompt.name() : user).strip().toLowerCase(Locale.ROOT);
-        if (isEmail(name) && new Keyring(server).knowsAnySpace()) {
+        nodes = Login.nodes(server, err());
+        NodeQuery anonymous = new NodeQuery(server, Tokens.NONE).via(nodes);
+        boolean usesBrowser = wantsBrowser
+                || user == null && passwordFile == null && BrowserSignIn.offer(anonymous, "Oidc").isPresent();
+        boolean needsName = !usesBrowser || new Keyring(server).knowsAnySpace();
+        String name = (user != null ? user : needsName ? Prompt.name() : "").strip().toLowerCase(Locale.ROOT);
+        if (!namesAccount(name) && new Keyring(server).knowsAnySpace()) {
             throw new CommandFailure(ExitCode.USAGE, "you have encrypted spaces on " + server + ", so log in with the "
                     + "name of your account instead of your e-mail address");
         }
         Document request = tokenRequest(name);
-        String password = Prompt.password(passwordFile);
-        nodes = Login.nodes(server, err());
-        String jwt = new SignIn(new NodeQuery(server, Tokens.NONE).via(nodes), name, password).open(code, "--code");
+        String jwt = usesBrowser ? BrowserSignIn.open(anonymous, err())
+                : new SignIn(anonymous, name, Prompt.password(passwordFile)).open(code, "--code");
         try {
             save(createToken(jwt, name, request));
         } finally {
@@ -85,7 +90,7 @@ public final class LoginCommand extends Subcommand {
     }
 
     private Document tokenRequest(String name) {
-        Document request = new Document().with("Kind", "token").with("Name", "apidrive on " + computerName())
+        Document request = new Document().with("Kind", "token").with("Name", BrowserSignIn.programName())
                 .with("Access", access);
         if (folder == null) {
             return request;
@@ -108,7 +113,7 @@ public final class LoginCommand extends Subcommand {
         Document token = new NodeQuery(server, jwt).via(nodes)
                 .send("POST", server.api("account/credentials"), request);
         Login login = new Login(server, member(token, "User"), member(token, "Secret"));
-        if (!isEmail(name) && !login.account().equals(name)) {
+        if (namesAccount(name) && !login.account().equals(name)) {
             revoke(server, login.token(), "the new token");
             throw new CommandFailure(ExitCode.FAILED, server + " answered with another account than " + name
                     + ", so the login is not saved");
@@ -116,8 +121,9 @@ public final class LoginCommand extends Subcommand {
         return login;
     }
 
-    private static boolean isEmail(String name) {
-        return name.contains("@");
+    /** False for an e-mail address, and for the empty name of a sign-in through a browser. */
+    private static boolean namesAccount(String name) {
+        return !name.isEmpty() && !name.contains("@");
     }
 
     private void save(Login login) throws InterruptedException {
@@ -146,14 +152,5 @@ public final class LoginCommand extends Subcommand {
 
     private void warn(String text) {
         err().println("warning: " + text);
-    }
-
-    /** The host name without its domain. */
-    private static String computerName() {
-        try {
-            return InetAddress.getLocalHost().getHostName().split("\\.")[0];
-        } catch (UnknownHostException e) {
-            return UserFolders.variable("HOSTNAME").orElse(System.getProperty("os.name"));
-        }
     }
 }

@@ -1,6 +1,9 @@
 package apidrive.client.login;
 
+import java.util.Optional;
+
 import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
@@ -42,7 +45,7 @@ public final class SessionOptions {
         }
     }
 
-    /** Signs in to the account of a token with its password, runs the action, and signs out. A JWT needs neither. */
+    /** Signs in to the account of a token by password or browser, runs the action, and signs out. A JWT needs none. */
     public void run(NodeQuery withToken, Action action) throws InterruptedException {
         run(withToken, withToken.get(withToken.server().api("session")), action);
     }
@@ -62,10 +65,19 @@ public final class SessionOptions {
 
     private NodeQuery signIn(NodeQuery withToken, String account) throws InterruptedException {
         ServerUrl server = withToken.server();
-        String jwt = new SignIn(new NodeQuery(server, Tokens.NONE, withToken.timeout(), withToken.nodes()), account,
-                Prompt.secret("Password with which you log in", OPTION, passwordFile)).open(code, CODE_OPTION);
-        NodeQuery session = new NodeQuery(server, jwt);
-        return withToken.nodes().map(session::via).orElse(session);
+        NodeQuery anonymous = new NodeQuery(server, Tokens.NONE, withToken.timeout(), withToken.nodes());
+        boolean usesBrowser = passwordFile == null
+                && BrowserSignIn.offer(withToken, "OwnProvider").filter("oidc"::equals).isPresent();
+        String jwt = usesBrowser ? BrowserSignIn.open(anonymous, command.commandLine().getErr())
+                : new SignIn(anonymous, account, Prompt.secret("Password with which you log in", OPTION, passwordFile))
+                        .open(code, CODE_OPTION);
+        NodeQuery direct = new NodeQuery(server, jwt);
+        NodeQuery session = withToken.nodes().map(direct::via).orElse(direct);
+        if (usesBrowser && !session.get(server.api("session")).text("Account").equals(Optional.of(account))) {
+            signOut(session);
+            throw new CommandFailure(ExitCode.FAILED, "the browser is signed in with another account than " + account);
+        }
+        return session;
     }
 
     private void signOut(NodeQuery session) throws InterruptedException {

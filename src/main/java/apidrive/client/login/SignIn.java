@@ -29,7 +29,11 @@ record SignIn(NodeQuery query, String name, String password) {
     }
 
     private String send(String code) throws InterruptedException {
-        Document body = new Document().with("Name", name).with("Password", password).with("Code", code);
+        return jwt(query, new Document().with("Name", name).with("Password", password).with("Code", code));
+    }
+
+    /** Returns the JWT for a password or a refresh token. */
+    static String jwt(NodeQuery query, Document body) throws InterruptedException {
         return query.send("POST", query.server().api("jwt"), body).text("AccessToken").filter(TokenFile::isValid)
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
                         query.server() + ": its answer has no usable AccessToken"));

@@ -21,6 +21,7 @@ public final class ExternalSignIn {
     private static final int MAX_DISPLAY_LENGTH = 64;
     private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
+    private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
     /** An address that another account has stays there. */
     private static final String SET_PROFILE = """
             UPDATE directory.account
@@ -42,11 +43,14 @@ public final class ExternalSignIn {
     }
 
     /**
-     * Opens a session of a locked account. Throws FORBIDDEN if the account is disabled, and SECOND_FACTOR if it has or
-     * needs one: a person's cloud account is no proof of a second factor.
+     * Opens a session of a locked account. Throws FORBIDDEN if it is disabled or has an identity provider, and
+     * SECOND_FACTOR if it has or needs one: a person's cloud account is no proof of a second factor.
      */
     public static Sessions.Opened open(Connection connection, Account account, String provider, Sessions.Device device)
             throws SQLException {
+        if (Sql.first(connection, IS_LINKED, row -> true, account.id()).isPresent()) {
+            throw FORBIDDEN.because("this account signs in with single sign-on");
+        }
         Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "sign-in", "by " + provider);
         if (account.hasSecondFactor() || FactorRequirement.isUnmet(connection, account.id())) {
             throw SECOND_FACTOR.because("this account needs a second factor; sign in with your password");

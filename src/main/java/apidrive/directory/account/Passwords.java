@@ -31,10 +31,10 @@ import apidrive.directory.secret.TokenText;
  * a new password does not have 10 to 256 characters, or is a common one. Thread-safe.
  */
 public final class Passwords {
+    static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
     private static final int MIN_LENGTH = 10;
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final Duration RESET_LIFETIME = Duration.ofDays(1);
-    private static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
     private static final String CREATE_LINK = "create-password-link";  // in the audit log
 
     private static final String INSERT = """

@@ -13,8 +13,9 @@ import apidrive.directory.right.Subjects;
  * Ends the access that an intruder may have to an account. The transaction must have locked the account.
  *
  * @param password id of a new password, which stays with its sessions
+ * @param provider kind of the identity provider whose link stays
  */
-record Revocation(Connection connection, UUID account, Optional<UUID> password) {
+record Revocation(Connection connection, UUID account, Optional<UUID> password, Optional<String> provider) {
     private static final String DELETE_ALL =
             "DELETE FROM directory.credential WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String DELETE_OLD = DELETE_ALL + " AND kind IN ('password', 'link')";
@@ -32,11 +33,15 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
                                     OR EXISTS (SELECT FROM directory.origin WHERE account = account.account))""";
     /** An intruder who was an administrator may have linked the account to another person of an identity provider. */
     private static final String UNLINK = """
-            UPDATE directory.provider_link SET account = NULL, linked_by = NULL, signed_in_at = NULL
-             WHERE account = ? AND linked_by IS NOT NULL""";
+            UPDATE directory.provider_link SET account = NULL, signed_in_at = NULL
+             WHERE account = ? AND linked_by IS NOT NULL AND kind IS DISTINCT FROM ?""";
     /** The URL of a resumable upload works without a credential. */
     private static final String END_UPLOADS = """
             UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
+
+    Revocation(Connection connection, UUID account, Optional<UUID> password) {
+        this(connection, account, password, Optional.empty());
+    }
 
     /** Ends the old password, reset links, sign-ins with providers, and the sessions of all these. */
     void endSignIns() throws SQLException {
@@ -59,7 +64,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
         Sql.run(connection, SET_RESET, account);
         endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
         Sql.run(connection, DELETE_ALL, account, password.orElse(null));
-        Sql.run(connection, UNLINK, account);
+        Sql.run(connection, UNLINK, account, provider.orElse(null));
         endUploads(connection, account);
     }
 

@@ -175,9 +175,14 @@ public final class Sessions {
         return opened;
     }
 
+    /** Ends sessions of a locked account until it can have one more. */
+    static void makeRoom(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
+    }
+
     private static Optional<Opened> insert(Connection connection, String name, UUID account, UUID credential,
             Device device) throws SQLException {
-        Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
+        makeRoom(connection, account);
         TokenText secret = TokenText.random();
         Sql.run(connection, INSERT, secret.id(), secret.hash(), device.kind().name().toLowerCase(Locale.ROOT), account,
                 name, device.client(), device.userAgent(), device.maxIdle().toString(), device.lifetime().toString(),

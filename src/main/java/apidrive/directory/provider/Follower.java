@@ -6,7 +6,7 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +54,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     private static final String MAP = "INSERT INTO directory.provider_group (kind, name, group_id) VALUES (?, ?, ?)";
     private static final String MAPPED = """
             SELECT account, account.name FROM directory.provider_group JOIN directory.account ON account = group_id
-             WHERE kind = ? AND provider_group.name = ANY (?)""";
+             WHERE kind = ? AND provider_group.name = ANY (?) ORDER BY 2""";
     /** A membership stays while the other provider gives it too. */
     private static final String LOST = """
             SELECT name FROM directory.account AS team WHERE account = ANY (?) AND account <> ALL (?) AND NOT EXISTS (
@@ -109,13 +109,25 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     Account follow(Link link) throws SQLException {
         Account account = Accounts.get(connection, link.account().orElseThrow());
         Person person = link.person();
-        Set<String> groups = provider.groups().admits(person.groups()) ? person.groups() : Set.of();
+        Set<String> groups = groupsOf(person);
         createGroups(groups);
-        Set<UUID> memberships = followGroups(account, groups, link.given());
+        Set<UUID> memberships = followGroups(account, groups, link.given(), Set.of());
         Sql.run(connection, ADD_SPONSORS, account.id(), provider.id());
         boolean madeAdministrator = followAdministrators(account, groups, link.given());
         Sql.run(connection, SET_GIVEN, array("uuid", memberships), madeAdministrator, kind(), account.id());
         return ExternalSignIn.setProfile(connection, account.name(), person.displayName(), person.email(), actor);
+    }
+
+    /** Applies a changed mapping. What the provider last said may be old, so this undoes no change by hand. */
+    void followMapping(Link link) throws SQLException {
+        Account account = Accounts.get(connection, link.account().orElseThrow());
+        Link.Given given = link.given();
+        Sql.run(connection, SET_GIVEN, array("uuid", followGroups(account, groupsOf(link.person()), given,
+                given.groups())), given.isAdministrator(), kind(), account.id());
+    }
+
+    private Set<String> groupsOf(Person person) {
+        return provider.groups().admits(person.groups()) ? person.groups() : Set.of();
     }
 
     /** Skips a group whose name is in use: only an administrator gives a provider's people an existing group. */
@@ -140,16 +152,19 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         return Accounts.create(connection, new Accounts.Draft(name, label, true, false, Optional.empty()), actor);
     }
 
-    private Set<UUID> followGroups(Account account, Set<String> groups, Link.Given given) throws SQLException {
-        Map<UUID, String> mapped = new HashMap<>();
+    private Set<UUID> followGroups(Account account, Set<String> groups, Link.Given given, Set<UUID> skipped)
+            throws SQLException {
+        Map<UUID, String> mapped = new LinkedHashMap<>();
         Sql.each(connection, MAPPED, row -> mapped.put(row.getObject(1, UUID.class), row.getString(2)), kind(),
                 array("text", groups));
         for (String lost : Sql.rows(connection, LOST, row -> row.getString(1), array("uuid", given.groups()),
                 array("uuid", mapped.keySet()), account.id(), kind())) {
             Members.set(connection, lost, account.name(), Optional.empty(), actor);
         }
-        for (String group : new TreeSet<>(mapped.values())) {
-            Members.add(connection, group, account.name(), actor);
+        for (Map.Entry<UUID, String> group : mapped.entrySet()) {
+            if (!skipped.contains(group.getKey())) {
+                Members.add(connection, group.getValue(), account.name(), actor);
+            }
         }
         return mapped.keySet();
     }
@@ -157,7 +172,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     /** Returns whether the account has its rights from the provider. The last administrator of a drive stays one. */
     private boolean followAdministrators(Account account, Set<String> groups, Link.Given given) throws SQLException {
         if (provider.groups().appoints(groups)) {
-            if (!account.isAdministrator()) {
+            if (!account.isAdministrator() && !provider.isSuspended()) {
                 Accounts.setAdministrator(connection, account.name(), true, actor);
                 Origins.inherit(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), provider.id());
             }

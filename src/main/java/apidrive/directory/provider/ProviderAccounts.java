@@ -38,8 +38,8 @@ public final class ProviderAccounts {
      * display name and its address follow the provider, and its credentials resume.
      *
      * <p>Throws FORBIDDEN, with a reason for the person, if the drive is not claimed, the person lacks the required
-     * group, the account is disabled, or an account that is not linked has the person's name or address. In the last
-     * case, the person waits in {@link ProviderLinks#all} for an administrator.
+     * group, the account is disabled or was unlinked, or an account that is not linked has the person's name or
+     * address. In the last two cases, the person waits in {@link ProviderLinks#all} for an administrator.
      */
     public Account admit(Provider provider, Person person, String client) {
         if (database.first(IS_CLAIMED, row -> true).isEmpty()) {
@@ -52,8 +52,8 @@ public final class ProviderAccounts {
         }
         Account account = database.inTransaction(connection -> admit(connection,
                 ProviderRow.lockActive(connection, provider.kind(), person.issuer()), person, client))
-                .orElseThrow(() -> FORBIDDEN.because("this drive already has an account with your name or e-mail "
-                        + "address; ask an administrator to link it to " + provider.name() + ", then sign in again"));
+                .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already; ask an "
+                        + "administrator to link it to " + provider.name() + ", then sign in again"));
         if (account.isDisabled()) {
             throw FORBIDDEN.because("this account is disabled");
         }
@@ -64,7 +64,8 @@ public final class ProviderAccounts {
             throws SQLException {
         Follower follower = Follower.of(connection, provider, client);
         Link link = follower.store(person);
-        if (link.account().isEmpty() && namesake(connection, provider.kind(), person).isPresent()) {
+        if (link.account().isEmpty()
+                && (link.linkedBy().isPresent() || namesake(connection, provider.kind(), person).isPresent())) {
             Audit.add(connection, follower.actor(), "sign-in", person.name(), "waits for a link");
             return Optional.empty();
         }

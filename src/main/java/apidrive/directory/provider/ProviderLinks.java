@@ -130,7 +130,8 @@ public final class ProviderLinks {
             if (actor.account().equals(Optional.of(account))) {
                 provider.requireOtherWayFor(connection, actor, "unlinking your own account");
             }
-            Follower.of(connection, provider, null).setAccount(link.person(), Optional.empty(), Optional.empty());
+            Follower.of(connection, provider, null)
+                    .setAccount(link.person(), Optional.empty(), Optional.of(actor.name()));
             Sql.run(connection, END_SESSIONS, kind.text(), account);
             Pauses.resume(connection);
         });

@@ -42,6 +42,7 @@ public final class RouteTable {
         /api/drive/{shares/*,people,search,recent}  jax-rs    own      client   read     any-case no-store directory
         /api/drive/{storage/*,encryption/*}         jax-rs    own      client   read     any-case no-store directory
         /api/drive/{webhooks/*,groups/*}            jax-rs    own      client   read     any-case no-store directory
+        /api/drive/sign-on/*                        jax-rs    own      client   none     no-store directory
         /api/drive/join                             jax-rs    own      client   none     no-store directory
         /accounts/login/*                           jax-rs    own      client   read     no-store directory
         /health/{live,ready}                        jax-rs    all      health   read
@@ -53,7 +54,7 @@ public final class RouteTable {
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
         /api/admin/policy                           jax-rs    admin    admin    none     no-store directory
-        /api/admin/ldap/*                           jax-rs    admin    admin    none     no-store directory
+        /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin    none     no-store directory
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin    none     no-store directory
         /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory

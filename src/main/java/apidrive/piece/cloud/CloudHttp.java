@@ -36,8 +36,8 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Sends requests to clouds and to the receivers of webhooks. Connects only to addresses that {@link PeerAddress}
- * allows, follows no redirects, and limits the size and duration of every answer. Thread-safe.
+ * Sends requests to clouds, identity providers and the receivers of webhooks. Connects only to addresses that
+ * {@link PeerAddress} allows, follows no redirects, and limits the size and duration of every answer. Thread-safe.
  */
 public final class CloudHttp implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 2 << 20;  // a piece, or a page of a listing
@@ -134,7 +134,8 @@ public final class CloudHttp implements AutoCloseable {
         }
     }
 
-    private CloudReply exchange(CloudRequest request, int maxBytes) {
+    /** Sends a request once, and returns an answer of any status. Throws STORE_UNAVAILABLE. */
+    public CloudReply exchange(CloudRequest request, int maxBytes) {
         requireTls(request.url());
         String host = request.url().getHost();
         HttpUriRequestBase sent = new HttpUriRequestBase(request.method(), request.url());

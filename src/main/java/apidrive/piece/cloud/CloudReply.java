@@ -17,7 +17,7 @@ import org.apache.hc.core5.http.HttpStatus;
  * @param host    the host that was called, for error messages
  * @param headers the first value of each header field, by its name in lower case
  */
-record CloudReply(String host, int status, Map<String, String> headers, byte[] body) {
+public record CloudReply(String host, int status, Map<String, String> headers, byte[] body) {
     Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }

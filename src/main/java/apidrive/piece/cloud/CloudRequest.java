@@ -15,7 +15,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
 /** An HTTP request to a cloud. {@link #toString()} hides the URL, header fields and body, which may be secret. */
-record CloudRequest(String method, URI url, Map<String, String> headers, byte[] body) {
+public record CloudRequest(String method, URI url, Map<String, String> headers, byte[] body) {
     static final String BYTES_TYPE = "application/octet-stream";
     private static final int MAX_PORT = 65_535;
 
@@ -24,7 +24,7 @@ record CloudRequest(String method, URI url, Map<String, String> headers, byte[] 
     }
 
     /** Reads a URL from an untrusted source; empty unless it is http or https, with a valid host and no user. */
-    static Optional<URI> parseUrl(String text) {
+    public static Optional<URI> parseUrl(String text) {
         try {
             return Optional.of(new URI(text)).filter(url -> text.startsWith("https://") || text.startsWith("http://"))
                     .filter(url -> Hosts.isCanonical(url) && url.getRawUserInfo() == null)

@@ -120,6 +120,8 @@ class RightsTableTest {
             secret  | GET /accounts/login/{provider}/complete, POST join
             secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
             secret  | POST password-link/mail
+            nothing | GET sign-on, POST sign-on, POST sign-on/program
+            secret  | POST sign-on/complete, POST sign-on/reset
             secret  | POST /api/admin/session, DELETE session, GET /s/{secret}/{path}, HEAD /s/{secret}/{path}
             secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
             read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
@@ -149,6 +151,7 @@ class RightsTableTest {
             session | PUT groups/{name}/members/{member}, DELETE groups/{name}/members/{member}
             session | POST account/devices, POST account/devices/check, POST account/devices/code
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
+            session | POST sign-on/program/check, POST sign-on/program/allow
             session | GET account/review, POST account/review/keep, POST account/review/remove
             session | GET account/second-factor, POST account/second-factor, PUT account/second-factor
             session | POST account/second-factor/recovery-codes, POST account/second-factor/removal, PUT account/email

@@ -1,0 +1,39 @@
+// Which group of the drive the members of a provider's group join.
+
+import { VERBATIM, button, field, form, nameField, openDialog, submit } from '../../../../shared/forms.js';
+import * as api from '../../../api.js';
+import { el, table } from '../../../dom.js';
+
+export function groupsCard(provider, tools) {
+  const target = ({ Group, IsDecided }) =>
+    Group ?? el('span', { class: `pill ${IsDecided ? 'faint' : 'warm'}` }, IsDecided ? 'Ignored' : 'None yet');
+  return el('section', { class: 'card' },
+    el('div', { class: 'head' }, el('h2', {}, `Groups of ${provider.Name}`),
+      el('button', { type: 'button', class: 'small quiet', click: () => choose(provider, {}, tools) }, 'Add a group')),
+    table(`Groups of ${provider.Name}`, [
+      { title: 'At the provider', kind: 'words', cell: ({ Name }) => Name },
+      { title: 'People', kind: 'number', cell: ({ People }) => People },
+      { title: 'Group here', cell: target },
+      { title: 'Actions', spoken: true, kind: 'actions',
+        cell: (row) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Choose: ${row.Name}`,
+          click: () => choose(provider, row, tools) }, 'Choose') },
+    ], provider.groups, 'Groups appear here when their members sign in.'),
+    provider.groups.some(({ IsDecided }) => !IsDecided) && el('p', { class: 'hint' }, 'A group is not created by '
+      + 'itself if the provider sends only its id, or its name is in use here. Choose a group for those that need a '
+      + 'folder.'));
+}
+
+function choose({ Kind }, { Name, Group }, { notify, reload }) {
+  const dialog = openDialog(Name ? `The members of ${Name}` : 'Add a group');
+  dialog.show(form([
+    !Name && field('Name or id at the provider', { name: 'source', required: true, maxlength: 255, ...VERBATIM }),
+    nameField('They join this group', { value: Group, required: false }),
+    el('p', {}, 'A group that does not exist is created. One that exists opens its files to them at once. Leave the '
+      + 'field empty to ignore the provider’s group.'),
+  ], [button('Cancel', dialog.close), submit('Save')], async ({ source = Name, name }) => {
+    await api.put(`providers/${Kind}/groups`, { Name: source.trim(), Group: name || null });
+    dialog.close();
+    await reload();
+    notify(name ? `The members of ${source} join ${name}.` : `${source} is ignored.`);
+  }));
+}
