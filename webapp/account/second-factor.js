@@ -2,7 +2,7 @@
 
 import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
-import { button, codeField, copyField, field, form, openDialog, option, submit } from '../shared/forms.js';
+import { button, codeField, field, form, openDialog, option, submit } from '../shared/forms.js';
 import { date } from '../shared/format.js';
 import { drive, send, withMessages } from '../shared/http.js';
 import { pageCard } from '../shared/parts.js';
@@ -16,10 +16,10 @@ export async function requiredFactor(done) {
   const steps = el('div', { class: 'stack' });
   await setUp((...children) => {
     steps.replaceChildren(...children);
-    steps.querySelector('input:not([readonly])').focus();
+    steps.querySelector('input').focus();
   }, done);
   return pageCard('Set up a second factor',
-    'This drive asks for a code from your phone with your password. Set it up to go on.', steps);
+    'This drive asks for a code from your phone each time you sign in.', steps);
 }
 
 /** The part of the view Security; nothing for a person who signs in only at a provider. */
@@ -27,7 +27,7 @@ export async function factorSection(reload) {
   const { CreatedAt, RecoveryCodesLeft, IsAvailable } = await send('GET', FACTOR);
   const left = `${RecoveryCodesLeft} recovery ${RecoveryCodesLeft === 1 ? 'code is' : 'codes are'} left.`;
   const text = CreatedAt
-    ? [`Set up: ${date(CreatedAt)}. `, RecoveryCodesLeft > FEW_CODES ? left : el('b', {}, `${left} Get new ones.`)]
+    ? [`On since ${date(CreatedAt)}. `, RecoveryCodesLeft > FEW_CODES ? left : el('b', {}, `${left} Get new ones.`)]
     : 'A code from your phone protects your account if your password is stolen.';
   return (IsAvailable || CreatedAt) && el('section', { class: 'part' }, el('div', { class: 'head' },
     el('div', {}, el('h2', {}, 'Second factor'), el('p', {}, text)),
@@ -54,7 +54,9 @@ async function setUp(show, done) {
 function askForFirstCode(key, show, done) {
   show(el('p', {}, 'Scan this with an authenticator app, such as Aegis, Google Authenticator or a password manager.'),
     qrFigure(key, 'QR code for your authenticator app', ''),
-    copyField('Or type this key into the app', key.Secret.replace(/.{4}(?!$)/g, '$& ')),
+    el('div', { class: 'line' }, el('div', { class: 'labelled' }, 'Or type this key into the app',
+      el('span', { class: 'factor-key' }, key.Secret.replace(/.{4}(?!$)/g, '$& '))),
+    button('Copy', ({ currentTarget }) => copyWithFeedback(currentTarget, key.Secret), '', 'key')),
     form([codeField('Six digits. Your other browsers are signed out; app passwords and access keys keep working.')],
       [submit('Turn on')], async ({ code }) => showCodes(await send('PUT', FACTOR, { Code: code }), show, done)));
 }

@@ -47,7 +47,7 @@ export async function edit(account, accounts, tools) {
       administratorOption({ checked: account.IsAdministrator, disabled }),
       option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
         'Cannot sign in. The files stay.')),
-    account.HasSecondFactor && el('p', {}, button('Remove second factor', instead(removeFactor), 'quiet')),
+    account.HasSecondFactor && el('p', {}, button('Remove second factor', instead(removeFactor))),
     outside && el('p', {}, outside),
   ], [
     !disabled && (isPerson ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))

@@ -102,6 +102,7 @@ async function inviteAll(people, policy, isMailed, isOpen) {
   }
 }
 
+/** The lines that need the administrator come first. */
 function outcome(people, dialog) {
   const invited = people.filter(({ invitation }) => invitation);
   const unsent = invited.filter(({ invitation }) => !invitation.SentTo);
@@ -109,9 +110,10 @@ function outcome(people, dialog) {
     [displayName || name, email, invitation.Url].join('\t')).join('\n');
   return [
     el('p', { role: 'status' }, `Invited: ${invited.length} of ${people.length}. `, unsent.length > 0
-      && `Send ${plural(unsent.length, 'link', 'links')} yourself. Each works once, within a week, and is not shown `
+      && `Send ${plural(unsent.length, 'link', 'links')} yourself. A link works once, within a week, and is not shown `
       + 'again.'),
-    listOf(people),
+    listOf([...people.filter(({ invitation }) => !invitation), ...unsent,
+      ...invited.filter((person) => !unsent.includes(person))]),
     el('div', { class: 'buttons' },
       unsent.length > 0 && button('Copy all links', ({ currentTarget }) => copyWithFeedback(currentTarget, links)),
       button('Done', dialog.close, 'primary')),

@@ -40,7 +40,7 @@ function serverCard(status) {
 }
 
 function testCard({ notify, reload }) {
-  return card('Send a test', form([emailField('To', { required: true, autocomplete: 'email' })],
+  return card('Send a test', form([emailField('To', { required: true, class: 'address', autocomplete: 'email' })],
     [submit('Send test e-mail')], async ({ email }) => {
       const { Failure } = await api.post('mail/test', { To: email });
       await reload();

@@ -18,7 +18,7 @@ export const secondFactor = {
         choice('nobody', 'Nobody', 'People can set one up on their account page, under Security.'),
         choice('administrators', 'Administrators', ready(people.filter((one) => one.IsAdministrator))),
         choice('everybody', 'Everybody', ready(people))),
-      el('p', { class: 'hint' }, 'A person who must have one and has none, you too, can only set it up. App '
+      el('p', { class: 'hint' }, 'People who lack a required factor, including you, can only set it up. App '
         + 'passwords, access keys and connected devices keep working. People who sign in by OpenID Connect get their '
         + 'second factor from the provider.'),
     ], [submit('Save')], async ({ required }) => {

@@ -19,8 +19,9 @@ public final class RecoveryCodes {
                 .replaceAll("(.{4})(?!$)", "$1-")).limit(COUNT).toList();
     }
 
-    /** Returns what is stored of a code, ignoring case and hyphens. The account is the salt. */
+    /** Returns what is stored of a code, ignoring case, hyphens, and 0 or 1 for o or l. The account is the salt. */
     public static String hash(UUID account, String code) {
-        return Secret.hash(account + " " + code.replace("-", "").toLowerCase(Locale.ROOT));
+        String plain = code.toLowerCase(Locale.ROOT).replace("-", "").replace('0', 'o').replace('1', 'l');
+        return Secret.hash(account + " " + plain);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Totp;
 import apidrive.testing.Reply;
@@ -113,11 +114,11 @@ class SecondFactorTest {
         assertThat(TestClient.concurrently(7, any -> cem.json("POST", ROUTE + "/removal", "Code", wrong).status()))
                 .containsExactlyInAnyOrder(403, 403, 403, 403, 403, 429, 429);
 
-        signIn("cem", factor.nextCode()).is(429);
+        signIn("cem", factor.app().code(node.now())).is(429);
         node.advanceClock(Duration.ofMinutes(1));
         signIn("cem", wrong).is(403);
         node.advanceClock(Duration.ofMinutes(1));
-        signIn("cem", factor.nextCode()).is(429);
+        signIn("cem", factor.app().code(node.now())).is(429);
         signIn("cem", factor.recoveryCodes().get(0)).is(200);
         cem.ok("POST", ROUTE + "/removal", "Code", factor.nextCode());
         signIn("cem", null).is(200);
@@ -126,7 +127,9 @@ class SecondFactorTest {
     @Test
     void a_stolen_session_cannot_set_up_or_replace_a_factor() {
         TestClient dan = invite(admin, "dan");
-        node.advanceClock(Duration.ofMinutes(6));
+        moveSignIn("dan", Duration.ofHours(1));
+        dan.postJson(ROUTE, "{}").is(200);
+        moveSignIn("dan", Duration.ofMinutes(-6));
 
         dan.postJson(ROUTE, "{}").is(403);
         dan.json("POST", ROUTE, "Password", "a wrong password").is(403);
@@ -219,6 +222,12 @@ class SecondFactorTest {
         assertThat(remembered.header("Set-Cookie")).contains("Max-Age=2592000;");
         stranger.session(remembered).get(ACCOUNT).is(200);
         forADay.get(ACCOUNT).is(401);
+    }
+
+    /** Sets the time of an account's sign-in, relative to the node's clock. */
+    private static void moveSignIn(String name, Duration fromNow) {
+        new Database(node.directory().runner()).update("UPDATE directory.session SET created_at = ? WHERE name = ?",
+                node.now().plus(fromNow), name);
     }
 
     private static Reply signIn(String name, String code) {

@@ -50,6 +50,7 @@ class SignInPagesIT {
             signInToAdminPage(app);
             resetForgottenPassword(recoveryCode);
             signInAndStay(app);
+            removeFactorAsAdministrator();
         }
     }
 
@@ -84,9 +85,10 @@ class SignInPagesIT {
         browser.open(node.uri("/admin/#settings/second-factor"));
         browser.clickOn("[name=required][value=administrators]");
         browser.screenshot("settings-second-factor");
+        node.advanceClock(Duration.ofMinutes(6));
         browser.click("Save");
-        Totp app = new Totp(browser.awaitElement(By.cssSelector(".lone input[readonly]")).getDomProperty("value")
-                .replace(" ", ""));
+        browser.type("password", PASSWORD, Keys.ENTER);
+        Totp app = new Totp(browser.awaitElement(By.className("factor-key")).getText().replace(" ", ""));
         browser.assertFitsAndIsAccessible("second-factor-set-up");
         browser.type("code", nextCode(app), Keys.ENTER);
         browser.awaitText("I have saved these codes");
@@ -130,6 +132,16 @@ class SignInPagesIT {
         browser.assertFitsAndIsAccessible("security-with-factor");
         assertThat(browser.driver.manage().getCookieNamed("apidrive_session").getExpiry())
                 .isAfter(Instant.now().plus(Duration.ofDays(29)));
+    }
+
+    private void removeFactorAsAdministrator() {
+        browser.open(node.uri("/admin/#people"));
+        browser.click("Edit ada");
+        browser.awaitText("Remove second factor");
+        browser.screenshot("edit-with-factor");
+        browser.click("Remove second factor");
+        browser.click("Remove");
+        browser.await("no factor", () -> node.directory().number("SELECT count(*) FROM directory.second_factor") == 0);
     }
 
     private void openLinkIn(String mail) {

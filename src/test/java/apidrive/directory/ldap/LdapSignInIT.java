@@ -4,6 +4,7 @@ import static apidrive.directory.provider.ProviderKind.LDAP;
 import static apidrive.testing.Slapd.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFactor.ROUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -13,11 +14,13 @@ import java.util.stream.IntStream;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Audit;
 import apidrive.directory.provider.ProviderLinks;
+import apidrive.directory.secret.Totp;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.Slapd;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFactor;
 import org.junit.jupiter.api.Test;
 
 /** Setting up LDAP, and signing in with it. */
@@ -39,6 +42,25 @@ class LdapSignInIT extends Company {
         assertThat(browser.get("/api/admin/ldap").is(200).text()).doesNotContain(Slapd.READER_PASSWORD);
         assertThat(node.directory().texts("SELECT provider::text FROM directory.provider UNION ALL "
                 + "SELECT audit::text FROM directory.audit")).noneMatch(row -> row.contains("secret "));
+    }
+
+    @Test
+    void a_person_of_the_ldap_server_sets_up_a_required_second_factor() {
+        slapd.person(base, "tessa");
+        save();
+        TestClient operator = administrator(node);
+        operator.ok("PUT", "/api/admin/second-factor", "RequiredFor", "everybody");
+        try {
+            TestClient browser = browser("tessa");
+            browser.get("/api/drive/account").is(401);
+            Totp app = new Totp(browser.ok("POST", ROUTE, "Password", PASSWORD).text("Secret").orElseThrow());
+            String code = TestFactor.codesOf(browser.ok("PUT", ROUTE, "Code", app.code(node.now()))).get(0);
+
+            assertThat(signIn("tessa", PASSWORD).problem()).isEqualTo("second-factor");
+            TestClient.of(node).ok("POST", "/api/drive/jwt", "Name", "tessa", "Password", PASSWORD, "Code", code);
+        } finally {
+            operator.ok("PUT", "/api/admin/second-factor", "RequiredFor", "nobody");
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package apidrive.directory.provider;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.SECOND_FACTOR;
 import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
 import static apidrive.directory.provider.ProviderKind.OIDC;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.FactorRequirement;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Members;
 import apidrive.directory.account.PasswordSource;
@@ -69,6 +71,17 @@ class ProviderAccountsTest {
         assertThat(accounts.get("sales-europe").members()).containsExactly("ada");
         assertThat(database.texts("SELECT secret FROM directory.provider")).singleElement().asString()
                 .doesNotContain("hush");
+    }
+
+    @Test
+    void openid_connect_brings_its_own_second_factor_but_a_cloud_does_not() {
+        Account ada = admit("1", "ada");
+        FactorRequirement.EVERYBODY.save(runner, root);
+
+        Sessions.Opened session = people.open(OIDC, ada, BROWSER);
+
+        assertThat(new Sessions(runner).authenticate(session.secret().text())).isPresent();
+        assertThatThrownBy(() -> localAdministrator("ben", OPERATOR)).matches(SECOND_FACTOR::matches);
     }
 
     @Test
