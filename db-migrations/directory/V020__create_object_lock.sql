@@ -93,7 +93,7 @@ COMMENT ON FUNCTION directory.files_below(integer, bigint) IS 'Returns a file of
 CREATE FUNCTION directory.describe_lock(locked directory.version) RETURNS text LANGUAGE sql STABLE AS $$
     SELECT 'is locked ' || concat_ws(', and ',
         CASE WHEN locked.retain_until > now() THEN format('until %s UTC in %s mode',
-            to_char(locked.retain_until AT TIME ZONE 'UTC', 'YYYY-MM-DD HH24:MI:SS'), lower(locked.lock_mode)) END,
+            to_char(locked.retain_until AT TIME ZONE 'UTC', 'FMDD Mon YYYY, HH24:MI'), lower(locked.lock_mode)) END,
         CASE WHEN locked.legal_hold THEN 'until its legal hold is removed' END)
 $$;
 

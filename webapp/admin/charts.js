@@ -1,5 +1,8 @@
 // Line charts of the last hour, drawn with Chart.js in the colours of the page.
 
+import { timeToTheSecond } from '../shared/format.js';
+
+Chart.defaults.locale = 'en-GB';
 Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
 new MutationObserver(recolour).observe(document.documentElement, { attributeFilter: ['data-theme'] });
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', recolour);
@@ -35,7 +38,7 @@ export function chart(canvas, unit, lines) {
 
 /** Draws these samples, the oldest first. */
 export function draw({ drawn, lines }, samples) {
-  drawn.data.labels = samples.map((sample) => new Date(sample.At).toLocaleTimeString());
+  drawn.data.labels = samples.map((sample) => timeToTheSecond(sample.At));
   lines.forEach((line, i) => {
     drawn.data.datasets[i].data = samples.map(line.value);
   });

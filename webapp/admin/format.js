@@ -1,20 +1,22 @@
-// Formats numbers, sizes and times in the browser's language and time zone.
+// Formats the figures and durations that only the admin page shows.
+
+import { count as grouped, dayAndMonth, exactTime, fullDay, timeToTheSecond } from '../shared/format.js';
 
 export { bytes, date } from '../shared/format.js';
 
-const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
-const few = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 3 });
-const moment = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
-const day = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short', timeZone: 'UTC' });
-const relative = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
+const few = new Intl.NumberFormat('en-GB', { maximumSignificantDigits: 3 });
+const relative = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto' });
 const amounts = ['second', 'minute', 'hour', 'day'].map((unit) =>
-  new Intl.NumberFormat(undefined, { style: 'unit', unit, unitDisplay: 'long', maximumFractionDigits: 0 }));
+  new Intl.NumberFormat('en-GB', { style: 'unit', unit, unitDisplay: 'long', maximumFractionDigits: 0 }));
 const STEPS = [['second', 60], ['minute', 60], ['hour', 24], ['day', Infinity]];
 
-export const count = (value) => number.format(value);
+export const count = (value) => grouped(Math.round(value));
 export const rate = (value) => few.format(value);
-export const at = (text) => (text ? moment.format(new Date(text)) : '–');
-export const dayOf = (text) => day.format(new Date(`${text}T00:00:00Z`));
+export const at = (text) => (text ? exactTime(text) : '–');
+export const dayOf = (text) => dayAndMonth(`${text}T00:00`);
+
+/** Formats the time of a row in a log as "14 Dec 2026, 10:42:07". */
+export const loggedAt = (text) => `${fullDay(text)}, ${timeToTheSecond(text)}`;
 
 export const percent = (part, whole) =>
   (whole === 0 ? '–' : `${(part / whole * 100).toFixed(part / whole < 0.1 ? 1 : 0)} %`);

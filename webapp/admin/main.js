@@ -185,10 +185,9 @@ async function show() {
 function replaceView(header, view) {
   const focused = byId('view').contains(document.activeElement) ? document.activeElement : null;
   byId('view').replaceChildren(header ?? '', view);
-  const tab = header?.querySelector('[aria-current]');
-  tab?.scrollIntoView({ block: 'nearest', inline: 'center' });
   if (focused) {
-    ((focused.closest('.sections') && tab) || byId('content')).focus({ preventScroll: true });
+    const tab = focused.closest('.sections') && header?.querySelector('[aria-current]');
+    (tab ?? byId('content')).focus({ preventScroll: true });
   }
 }
 

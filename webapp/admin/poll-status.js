@@ -1,9 +1,9 @@
 // Says whether the polls of a view succeed.
 
+import { timeOfDay } from '../shared/format.js';
 import { el } from './dom.js';
 
 const LIVE = 'Live';
-const time = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 
 /** Returns {status, onEnd(name)}: an element that shows the first error of each named poll until it succeeds again. */
 export function pollStatus(attempt) {
@@ -13,7 +13,7 @@ export function pollStatus(attempt) {
     if (error?.status === 401) {
       attempt(() => Promise.reject(error));
     }
-    errors[name] = error ? errors[name] ?? `Since ${time.format(new Date())}: ${error.message}` : null;
+    errors[name] = error ? errors[name] ?? `Since ${timeOfDay(Date.now())}: ${error.message}` : null;
     const text = Object.values(errors).find(Boolean);
     if (status.textContent !== (text ?? LIVE)) {
       status.className = text ? 'bad' : '';

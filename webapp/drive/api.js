@@ -7,13 +7,13 @@ import { drive, encodePath, send } from '../shared/http.js';
 import { isFragile } from '../shared/names.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
+import { hasThumbnail } from '../shared/thumbnails.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { decryptEntries, plainPath, stored } from './encrypted.js';
 
 const FOLDER_PAGE = 10_000; // entries; the most that may be asked for. A page also ends by its size
 const REFUSALS = [400, 414, 431]; // with which a web server refuses a path
 const TRASH_PAGE = 1_000;
-const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif)\b/;
 
 const ids = new Map(); // of the listed items whose paths are fragile, by idKey
 const idKey = (item) => `${urlOf(item)} ${item.at}`;
@@ -39,7 +39,7 @@ const request = async (method, item, query) => send(method, fileUrl(await stored
 export const canTransfer = (from, to) => from.Space === to.Space || !(isEncrypted(from) || isEncrypted(to));
 
 /** Null if the server makes no thumbnail of this file. */
-export const thumbnailUrl = (file, size) => (!isEncrypted(file) && THUMBNAIL_TYPES.test(file.MediaType)
+export const thumbnailUrl = (file, size) => (!isEncrypted(file) && hasThumbnail(file)
   ? fileUrl(file, { thumbnail: size, tag: file.ETag.replaceAll('"', '') }) : null);
 
 export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path + name + (asFolder ? '/' : '') });

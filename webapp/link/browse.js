@@ -16,6 +16,7 @@ import { isFragile } from '../shared/names.js';
 import { empty, head, pageCard, paged, row } from '../shared/parts.js';
 import { bytes, date, plural } from '../shared/format.js';
 import { preview } from '../shared/preview.js';
+import { hasThumbnail } from '../shared/thumbnails.js';
 import { senderField, uploader } from './uploader.js';
 
 const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;
@@ -101,8 +102,11 @@ async function listing(source, path, sum) {
 }
 
 function thumbnail(url, entry) {
-  const sources = [`${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
-    ...(entry.Size <= MAX_PICTURE_BYTES ? [url] : [])];
+  const sources = [hasThumbnail(entry) && `${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
+    entry.Size <= MAX_PICTURE_BYTES && url].filter(Boolean);
+  if (sources.length === 0) {
+    return fileTile(entry.Name);
+  }
   return el('img', { loading: 'lazy', alt: '', src: sources.shift(), error: ({ target }) => {
     if (sources.length > 0) {
       target.src = sources.shift();

@@ -1,12 +1,11 @@
-// Formats sizes, times and dates.
+// Formats sizes, times and dates. Every page uses these, and the server writes the same in common.text.Formats.
+// Names of months and days are spelled out, because browsers disagree about their short forms.
 
-const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
+const UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
+const NEXT_UNIT = 999.5; // would be rounded to 1000
 const MINUTE = 60; // s
-const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
-const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
-const dayAndYear = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' });
-const longDay = new Intl.DateTimeFormat('en-GB', { weekday: 'long', day: 'numeric', month: 'short' });
-const exact = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
 /** Formats 1530000 as "1.5 MB". */
 export function bytes(count) {
@@ -39,23 +38,35 @@ export function date(at) {
   const today = new Date();
   const yesterday = new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1);
   if (then.toDateString() === today.toDateString()) {
-    return clock.format(then);
+    return timeOfDay(then);
   }
   if (then.toDateString() === yesterday.toDateString()) {
     return 'yesterday';
   }
-  return (then.getFullYear() === today.getFullYear() ? day : dayAndYear).format(then);
+  return then.getFullYear() === today.getFullYear() ? dayAndMonth(then) : fullDay(then);
 }
 
 /** Formats a time as "10:42". */
-export const timeOfDay = (at) => clock.format(new Date(at));
+export const timeOfDay = (at) => timeToTheSecond(at).slice(0, -3);
+
+/** Formats a time as "10:42:07". */
+export const timeToTheSecond = (at) => new Date(at).toTimeString().split(' ', 1)[0];
+
+/** Formats a time as "14 Dec". */
+export const dayAndMonth = (at) => `${new Date(at).getDate()} ${MONTHS[new Date(at).getMonth()]}`;
+
+/** Formats a time as "14 Dec 2026". */
+export const fullDay = (at) => `${dayAndMonth(at)} ${new Date(at).getFullYear()}`;
+
+/** Formats a time as "Monday". */
+export const weekday = (at) => WEEKDAYS[new Date(at).getDay()];
 
 /** Formats a time as "14 Dec 2026, 10:42". */
-export const exactTime = (at) => exact.format(new Date(at));
+export const exactTime = (at) => `${fullDay(at)}, ${timeOfDay(at)}`;
 
 /** Formats a time as "Today", "Yesterday" or "Monday 14 Dec". */
 export function dayName(at) {
-  return { [timeOfDay(at)]: 'Today', yesterday: 'Yesterday' }[date(at)] ?? longDay.format(new Date(at));
+  return { [timeOfDay(at)]: 'Today', yesterday: 'Yesterday' }[date(at)] ?? `${weekday(at)} ${dayAndMonth(at)}`;
 }
 
 /** Formats a time as "today at 10:42", "yesterday at 10:42" or "14 Dec at 10:42". */
@@ -85,10 +96,10 @@ export function lifetime(iso) {
 }
 
 function unitOf(count) {
-  return count < 1_000 ? 0 : Math.min(UNITS.length - 1, Math.floor(Math.log10(count) / 3));
+  return UNITS.findIndex((_, unit) => count < NEXT_UNIT * 1_000 ** unit || unit === UNITS.length - 1);
 }
 
 function number(count, unit) {
   const value = count / 1_000 ** unit;
-  return Number(value.toFixed(unit > 0 && value < 10 ? 1 : 0));
+  return unit > 0 && value < 10 ? Math.round(count / (1_000 ** unit / 10)) / 10 : Math.round(value);
 }

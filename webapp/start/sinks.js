@@ -3,7 +3,7 @@
 import { Failure } from '../shared/transfer/failure.js';
 
 const FOLDER = 'apidrive'; // in the origin private file system
-export const MAX_IN_MEMORY = 2 * 1024 ** 3; // bytes; applies if the browser gives the page no disk storage
+const MAX_IN_MEMORY = 2e9; // bytes; applies if the browser gives the page no disk storage
 
 /** Opens the best sink that this browser supports. `handle` is a file that the user chose, or null. */
 export async function openSink(handle, length) {
@@ -14,7 +14,7 @@ export async function openSink(handle, length) {
     return PrivateSink.open(length);
   }
   if (length !== null && length > MAX_IN_MEMORY) {
-    throw new Failure('Over plain http your browser can save at most 2 GiB. '
+    throw new Failure('Over plain http your browser can save at most 2 GB. '
       + 'Open this page over https, or use the command line: java -jar apidrive.war get FILE.apidrive');
   }
   return new MemorySink();
@@ -88,7 +88,7 @@ class MemorySink {
   async write(data) {
     this.#length += data.length;
     if (this.#length > MAX_IN_MEMORY) {
-      throw new Failure('Over plain http your browser can save at most 2 GiB. Open this page over https.');
+      throw new Failure('Over plain http your browser can save at most 2 GB. Open this page over https.');
     }
     this.#parts.push(new Blob([data]));
   }

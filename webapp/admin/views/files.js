@@ -40,7 +40,10 @@ export async function freeDeleted({ notify }) {
   }
 }
 
-/** Lists all spaces, and adds their sizes once they are counted. A private drive hides unused ones without owner. */
+/**
+ * Lists the spaces, and adds their sizes once they are counted. Those of SOS and dtfc are hidden while they are empty;
+ * in a private drive, so are all others without an owner.
+ */
 function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   const sum = el('p', { role: 'status' });
   const box = card('');
@@ -48,8 +51,8 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
     has: (name) => !usage || usage.get(name)?.[member],
     cell: (name) => (usage ? format(usage.get(name)[member]) : '…'),
   });
-  const isShown = (name, space) => !isDrivePrivate || !Object.hasOwn(PURPOSES, name)
-    || space?.Files > 0 || space?.InTrash > 0;
+  const isOptional = (name) => UNNAMED.test(`${name}/`) || (isDrivePrivate && Object.hasOwn(PURPOSES, name));
+  const isShown = (name, space) => !isOptional(name) || space?.Files > 0 || space?.InTrash > 0;
   const draw = (usage) => box.replaceChildren(table('Spaces', [
     { title: 'Space',
       cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
@@ -57,8 +60,9 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
     { title: 'Size', kind: 'number', ...figures(usage, 'Bytes', bytes) },
     { title: 'In the trash', kind: 'number spread', ...figures(usage, 'InTrash', count) },
   ], spaces.filter((name) => isShown(name, usage?.get(name))), 'There are no spaces.'));
+  const uploads = el('div');
   draw(null);
-  view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box,
+  view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box, uploads,
     card('Deleted files', el('div', { class: 'aside' },
       el('p', {},
         'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
@@ -68,10 +72,15 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
     const [usage, { Uploads }] = await Promise.all([api.get('spaces'), api.get('storage')]);
     const total = (member) => usage.reduce((all, space) => all + space[member], 0);
     draw(new Map(usage.map((space) => [space.Name, space])));
-    sum.textContent = `${plural(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))}`
-      + (Uploads ? `, and ${plural(Uploads, 'upload', 'uploads')} without a folder` : '');
+    sum.textContent = `${plural(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))} with versions and trash`;
+    uploads.append(Uploads ? uploadsCard(Uploads) : '');
   });
 }
+
+const uploadsCard = (uploads) => card(`${plural(uploads, 'upload', 'uploads')} outside folders`,
+  el('p', { class: 'soft' }, 'The public upload page and programs can store a file that has only a link. ',
+    'To delete or block one, look it up under ', el('a', { href: '#diagnostics/objects' }, 'Diagnostics › Objects'),
+    '.'));
 
 /** A folder; `place` is the space and the path below it, with a slash at the end. */
 async function showFolder(view, place, attempt, notify) {

@@ -1,4 +1,4 @@
-// The overview: the state of the drive in one line, what needs attention, then servers, spaces and requests.
+// The overview: the state of the drive in one line, what needs attention, then servers, spaces and activity.
 
 import { unreachable } from '../../shared/http.js';
 import * as api from '../api.js';
@@ -9,7 +9,7 @@ import { poll } from '../../shared/poll.js';
 import { bytes, plural } from '../format.js';
 import { recentFailover } from './servers/directory.js';
 import { fetchServers } from './servers/members.js';
-import { requestsCard, serversCard, spacesCard } from './overview/cards.js';
+import { activityCard, serversCard, spacesCard } from './overview/cards.js';
 import { masterKeyCard } from './overview/master-key.js';
 import { problemItem, problemsOf } from './overview/problems.js';
 
@@ -30,6 +30,7 @@ const SOURCES = {
   owners: { subject: 'lost directories', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
   mail: { subject: 'e-mail', interval: SELDOM, read: () => api.get('mail') },
   masterKey: { subject: 'the master key', interval: SELDOM, read: () => api.get('master-key') },
+  changes: { subject: 'activity', interval: SELDOM, read: async () => (await api.get('changes?limit=4')).Entries },
   samples: { subject: 'requests', interval: SELDOM, read: () => api.get('history') },
 };
 
@@ -65,9 +66,9 @@ export const overview = {
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
         known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
-        known.servers ? serversCard(known.servers, known.directory) : null,
+        known.servers ? serversCard(known.servers, known.directory, tools) : null,
         el('div', { class: 'grid wide', 'data-key': 'more' },
-          known.spaces && spacesCard(known.spaces), known.samples && requestsCard(known.samples))]);
+          known.spaces && spacesCard(known.spaces, known.storage), known.changes && activityCard(known.changes))]);
     };
     const loads = Object.fromEntries(names.map((name) => [name, load(name)]));
     const patience = new Promise((resolve) => {

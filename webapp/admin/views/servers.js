@@ -46,7 +46,7 @@ export const servers = {
         : { ...list, servers: list.servers.map(({ Id }) => known.get(Id)) };
       morphChildren(box.copies, [copiesCard(repair.Copies, here.Members)]);
       morphChildren(box.count, [countServers(list, here)]);
-      morphChildren(box.servers, table.draw(node.Id, risk.Servers, directory));
+      morphChildren(box.servers, table.draw(node, risk.Servers, directory));
       morphChildren(box.directory, [directoryCard(directory, tools)]);
       mostLeft = repair.Drain.Draining ? Math.max(mostLeft, repair.Drain.Left) : 0;
       morphChildren(box.state, ownState(here, node, repair.Drain, mostLeft));
@@ -92,7 +92,7 @@ export const servers = {
       box.copies,
       box.silent,
       card('', el('div', { class: 'head' }, box.count,
-        el('button', { class: 'button', type: 'button', click: addServer }, 'Add a server')),
+        el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server')),
       table.filter, box.servers),
       box.directory,
       el('div', { class: 'grid wide' },

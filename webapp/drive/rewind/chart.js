@@ -1,11 +1,10 @@
 // The chart of a folder's changes by the day, in the local time zone. It is a group of radio buttons.
 
 import { el } from '../../shared/dom.js';
-import { count, dayName } from '../../shared/format.js';
+import { count, dayName, weekday } from '../../shared/format.js';
 
 const FEWEST_DAYS = 14; // are shown, if the history reaches back so far
 const RECENT_DAYS = 7; // with changes, among which one is chosen at first
-const weekday = new Intl.DateTimeFormat('en-GB', { weekday: 'short' });
 const short = new Intl.NumberFormat('en', { notation: 'compact' });
 
 /** The start of the day that lies `offset` days after `at`. */
@@ -52,7 +51,7 @@ export function chart(days, chosen, onChoose) {
       el('input', { type: 'radio', name: 'day', 'aria-label': name, checked: day === chosen,
         disabled: totalOf(day) === 0, change: () => onChoose(day) }),
       el('b', {}, day.Deleted > 0 && short.format(day.Deleted)), bar,
-      el('small', {}, weekday.format(day.start)), el('span', {}, day.start.getDate()));
+      el('small', {}, weekday(day.start).slice(0, 3)), el('span', {}, day.start.getDate()));
   };
   return el('div', { class: 'days', role: 'radiogroup', 'aria-label': 'Day' }, el('div', {}, days.map(column)));
 }

@@ -3,6 +3,7 @@
 
 import { copyWithFeedback } from '../../../shared/copy.js';
 import { el } from '../../../shared/dom.js';
+import { sentence } from '../../../shared/format.js';
 import { button, field, form, openDialog, submit, VERBATIM } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
@@ -12,6 +13,8 @@ const ROOT = new URL('../../../', import.meta.url).href;
 const CLOUDS = drive('storage/clouds');
 const SIGN_IN_HINT = 'A cloud account that you connect for your own files can also sign you in, until you change '
   + 'your password.';
+const NO_PORT = 'This drive accepts no computers yet. Its operator must first open a port for them, with the setting '
+  + 'APIDRIVE_MEMBER_TLS_PORT, and restart the server.';
 const text = (label, name, attributes = {}) => field(label, { name, required: true, ...VERBATIM, ...attributes });
 const secret = (label, name) => text(label, name, { type: 'password', autocomplete: 'new-password' });
 const columns = (...fields) => el('div', { class: 'columns' }, fields);
@@ -43,7 +46,7 @@ export function addStore({ scope, providers, refresh }) {
   function choose() {
     dialog.show(el('p', {}, 'Storage that you add gets only encrypted data, without file names.'),
       el('div', { class: 'kinds' },
-        choice('screen', 'A computer', () => dialog.show(...computer(scope, choose))),
+        choice('screen', 'A computer', async () => dialog.show(...await computer(scope, choose))),
         choice('bucket', 'An S3 bucket', () => addCloud('s3')),
         choice('globe', 'A WebDAV server', () => addCloud('webdav')),
         providers.map((provider) => choice('cloud', provider.Name, () => connect(provider, scope)))),
@@ -80,7 +83,15 @@ function connect({ Url }, { Space, IsShared }) {
   location.assign(`${Url}?${query}`);
 }
 
-function computer({ Space, IsShared }, back) {
+/** The commands that add a computer, or why they would fail. */
+async function computer({ Space, IsShared }, back) {
+  const guide = el('p', {}, el('a', { href: `${ROOT}docs/members.html`, target: '_blank' },
+    'More about lending disk space'));
+  const obstacle = await send('GET', drive('storage/members'))
+    .then(({ IsPortOpen }) => !IsPortOpen && NO_PORT, (failure) => sentence(failure.message));
+  if (obstacle) {
+    return [el('p', {}, obstacle), guide, el('div', { class: 'buttons' }, button('Back', back))];
+  }
   const commands = [`apidrive login ${ROOT.replace(/\/$/, '')}`,
     `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path pieces`];
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
@@ -88,7 +99,7 @@ function computer({ Space, IsShared }, back) {
     el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. Both ask for '
       + 'your password. The computer appears in the list, and stores files for as long as the second command runs.'),
     el('pre', { class: 'commands' }, commands.map((command) => el('span', {}, command))),
-    el('p', {}, el('a', { href: `${ROOT}docs/members.html`, target: '_blank' }, 'More about lending disk space')),
+    guide,
     el('div', { class: 'buttons' }, button('Back', back), button('Copy commands', copy, 'primary')),
   ];
 }

@@ -29,12 +29,16 @@ export function spaceStorage(space, title, providers) {
     repair(status.DegradedStripes),
     status.Error && el('p', { class: 'error' }, `Moving is stuck. ${sentence(status.Error)}`),
     storeList(status.Stores, { ...owner, refresh, policy: status.Policy }),
-    el('div', { class: 'buttons' },
+    hasChoice(status) && el('div', { class: 'buttons' },
       button('Choose where files go', () => choosePolicy(status, `${url}/policy`, refresh), '', title),
       status.MayAddStores && button('Add storage', () => addStore({ ...owner, refresh }), '', title)),
-    !status.MayAddStores && el('p', { class: 'aside' }, 'To add a computer or cloud storage, ask an administrator.'),
   ]);
 }
+
+/** Whether files can go anywhere but to the servers, or must be brought back there. */
+const hasChoice = ({ MayAddStores, Stores, Policy }) =>
+  MayAddStores || Policy.Location !== 'servers' || Policy.DataPieces > 1
+  || Stores.some(({ Kind }) => Kind !== 'server');
 
 /** Returns the section in which administrators manage the shared stores. */
 export function sharedStores(providers) {

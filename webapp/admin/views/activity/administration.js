@@ -2,7 +2,7 @@
 
 import * as api from '../../api.js';
 import { card, el, intro, table } from '../../dom.js';
-import { at } from '../../format.js';
+import { loggedAt } from '../../format.js';
 import { host } from '../servers/table.js';
 
 const ROWS = 50;
@@ -15,7 +15,7 @@ export const administration = {
     let isLast = rows.length < ROWS;
     const draw = () => box.replaceChildren(
       table('Audit log', [
-        { title: 'When', kind: 'nowrap', cell: (row) => at(row.At) },
+        { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
         { title: 'Who', cell: (row) => row.Actor },
         { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
         { title: 'Action', cell: (row) => row.Action },

@@ -2,7 +2,7 @@
 
 import * as api from '../../api.js';
 import { card, el, intro, table } from '../../dom.js';
-import { at } from '../../format.js';
+import { loggedAt } from '../../format.js';
 
 const ROWS = 50;
 const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
@@ -11,10 +11,11 @@ const ACTIONS = { '': 'Any', read: 'Read by an administrator', write: 'Saved', c
   purge: 'Deleted from the trash', prune: 'Version deleted', rewind: 'Rewound', share: 'Shared',
   unshare: 'Share ended', touch: 'Date changed', annotate: 'Properties changed', tag: 'Tags changed',
   configure: 'Bucket configured' };
+export const actionOf = (row) => ACTIONS[row.Action] ?? row.Action;
 const COLUMNS = [
-  { title: 'When', kind: 'nowrap', cell: (row) => at(row.At) },
+  { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
   { title: 'Who', cell: (row) => [row.Actor, el('p', { class: 'hint' }, row.Client.replace(/\/32$/, ''))] },
-  { title: 'Action', cell: (row) => ACTIONS[row.Action] ?? row.Action },
+  { title: 'Action', cell: actionOf },
   { title: 'File or folder', kind: 'words', cell: (row) => [`${row.Space ?? '(deleted space)'}/${row.Path}`,
     el('p', { class: 'hint' }, row.OldPath === null ? row.Detail : `from ${row.OldPath}`)] },
 ];

@@ -3,7 +3,7 @@
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, intro, table } from '../../dom.js';
-import { ago, at, bytes, dayOf } from '../../format.js';
+import { ago, at, bytes, date } from '../../format.js';
 import { rowMenu } from '../../menu.js';
 
 const ROWS = 50;
@@ -104,7 +104,7 @@ function retention(row) {
     return el('span', { title: 'Its lease has ended, and the server deletes it within a day.' }, 'expired');
   }
   return el('span', { title: `Until ${at(row.LeasedUntil)}; each retrieval extends this time.` },
-    `until ${dayOf(row.LeasedUntil.slice(0, 10))}`);
+    `until ${date(row.LeasedUntil)}`);
 }
 
 function lastCheck(row) {

@@ -29,7 +29,7 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
   const block = () => act({
     title: 'Block these bytes?', button: 'Block',
     text: `${name} and all files with the same bytes can no longer be opened or stored. `
-      + 'If you unblock its root under “Chunks” within a day, nothing is lost.',
+      + 'If you unblock its root under Diagnostics › Chunks within a day, nothing is lost.',
   }, () => api.put(`blocks/${object.Root}`), `${name} is blocked.`);
   return el('div', {},
     card(object.FileName ?? 'Contents of a file',

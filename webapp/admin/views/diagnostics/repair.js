@@ -87,6 +87,6 @@ export const repair = {
 };
 
 function completeness({ complete, all, isShort, copies }) {
-  return `${count(complete)} of ${count(all)} stored here are complete`
+  return `Partitions: ${count(complete)} of ${count(all)} stored here are complete`
     + (isShort ? `; there are too few servers for ${plural(copies, 'copy', 'copies')}` : '');
 }

@@ -4,6 +4,7 @@ import * as api from '../../api.js';
 import { chart, draw } from '../../charts.js';
 import { card, el, figure, intro } from '../../dom.js';
 import { ms, rate } from '../../format.js';
+import { refusalsCard } from './refusals.js';
 
 const MAX_SAMPLES = 720; // samples, five seconds apart
 const CHARTS = [
@@ -21,7 +22,7 @@ const CHARTS = [
 export const requests = {
   title: 'Requests',
   async show(view) {
-    const samples = await api.get('history');
+    const [samples, network] = await Promise.all([api.get('history'), api.get('network')]);
     const state = el('span', { class: 'pill', role: 'status' }, 'live');
     const now = el('div', { class: 'grid figures' });
     const charts = [];
@@ -31,7 +32,7 @@ export const requests = {
       return card(title, el('div', { class: 'chart' }, canvas));
     });
     view.replaceChildren(intro('The last hour on this server, measured every five seconds.', state), now,
-      el('div', { class: 'grid wide' }, ...cards));
+      el('div', { class: 'grid wide' }, ...cards), refusalsCard(network));
     const drawn = charts.map(([canvas, unit, lines]) => chart(canvas, unit, lines));
     const refresh = () => {
       const shown = samples.slice(-MAX_SAMPLES);

@@ -1,19 +1,19 @@
 // The cards of the overview. Each shows the first rows of another view, and links to it.
 
-import { el, meter, svg, table } from '../../dom.js';
-import { bytes, plural } from '../../format.js';
+import { el, meter, nameCell, table } from '../../dom.js';
+import { bytes, date, plural } from '../../format.js';
+import { actionOf } from '../activity/files.js';
 import { addServer } from '../servers/dialogs.js';
 import { host, partColumn, role, spaceUsed, state } from '../servers/table.js';
 
 const MAX_SERVERS = 8;
 const MAX_SPACES = 5;
-const SAMPLES = 720; // in an hour
-const SAMPLE_SECONDS = 5;
-const HEIGHT = 36; // of a small chart
+const REST = 'Everything else is versions, trash, recently deleted files, uploads outside folders, and overhead.';
 
-export function serversCard(servers, directory) {
+export function serversCard(servers, directory, { attempt }) {
   const sorted = servers.toSorted((one, other) => one.Url.localeCompare(other.Url));
-  return summary('Servers', el('button', { class: 'button', type: 'button', click: addServer }, 'Add a server'),
+  return summary('Servers',
+    el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server'),
     table('Servers', [
       { title: 'Name', cell: ({ Url, Zone }) => el('div', { class: 'named' }, el('div', {},
         el('a', { href: '#servers' }, host(Url)), ' ', Zone !== 'default' && el('span', { class: 'soft' }, Zone))) },
@@ -25,33 +25,35 @@ export function serversCard(servers, directory) {
     servers.length > MAX_SERVERS && el('p', {}, el('a', { href: '#servers' }, 'All servers')));
 }
 
-export function spacesCard(spaces) {
-  const used = spaces.filter((space) => space.Bytes > 0).sort((one, other) => other.Bytes - one.Bytes);
-  const total = used.reduce((all, space) => all + space.Bytes, 0);
+/** The largest spaces, and rows for the rest, so that the list adds up to the used space of the first line. */
+export function spacesCard(spaces, storage) {
+  const used = spaces.map((space) => ({ ...space, size: space.Used ?? space.Bytes })).filter(({ size }) => size > 0)
+    .sort((one, other) => other.size - one.size);
+  const total = Math.max(sizeOf(used), storage?.UsedBytes ?? 0);
+  const others = used.slice(MAX_SPACES);
+  const rest = [{ label: plural(others.length, 'other space', 'other spaces'), size: sizeOf(others) },
+    { label: 'Everything else', size: total - sizeOf(used) }].filter(({ size }) => size > 0);
   return used.length > 0 && summary('Who uses the space', el('a', { href: '#files' }, 'All files'),
     table('Largest spaces', [
-      { title: 'Name', cell: ({ Name }) => el('div', { class: 'named' },
-        el('div', {}, el('a', { href: `#files/${encodeURIComponent(Name)}/` }, Name))) },
-      { title: 'Size of files', kind: 'half', cell: ({ Bytes, Used, Quota }) =>
-        meter(Used ?? Bytes, Quota ?? total, bytes(Used ?? Bytes) + (Quota === null ? '' : ` of ${bytes(Quota)}`)) },
-    ], used.slice(0, MAX_SPACES), '', (space) => space.Name));
+      { title: 'Name', cell: ({ Name, label }) =>
+        nameCell(null, label ?? el('a', { href: `#files/${encodeURIComponent(Name)}/` }, Name)) },
+      { title: 'Size', kind: 'half', cell: ({ size, Quota = null }) =>
+        meter(size, Quota ?? total, bytes(size) + (Quota === null ? '' : ` of ${bytes(Quota)}`)) },
+    ], [...used.slice(0, MAX_SPACES), ...rest], '', ({ Name, label }) => Name ?? label),
+    total > sizeOf(used) && el('p', { class: 'hint' }, REST));
 }
 
-export function requestsCard(samples) {
-  const charts = [['Stored', 'Stores'], ['Read', 'Retrieves']]
-    .map(([label, member]) => spark(label, samples.slice(-SAMPLES).map((sample) => sample[member]))).filter(Boolean);
-  return charts.length > 0 && summary('Last hour', el('a', { href: '#diagnostics/requests' }, 'All charts'), charts);
-}
+const sizeOf = (spaces) => spaces.reduce((all, { size }) => all + size, 0);
 
-/** A small chart of recent chunks per second, with the total number of chunks; false if the total is 0. */
-function spark(label, rates) {
-  const sum = Math.round(SAMPLE_SECONDS * rates.reduce((all, rate) => all + rate, 0));
-  const max = Math.max(...rates);
-  const start = SAMPLES - rates.length;
-  const points = rates.map((rate, i) => `L${start + i + 1} ${(HEIGHT * (1 - rate / max)).toFixed(1)}`).join('');
-  return sum > 0 && el('div', { class: 'spark' }, el('p', {}, label, el('b', {}, plural(sum, 'chunk', 'chunks'))),
-    svg('svg', { viewBox: `0 0 ${SAMPLES} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true' },
-      svg('path', { d: `M0 ${HEIGHT}H${start}${points}V${HEIGHT}` })));
+/** The latest changes of files. */
+export function activityCard(changes) {
+  return changes.length > 0 && summary('Latest activity', el('a', { href: '#activity' }, 'All activity'),
+    table('Latest changes', [
+      { title: 'File or folder', kind: 'name', cell: (change) => nameCell(null,
+        el('span', { class: 'clipped' }, change.Path.split('/').findLast(Boolean) ?? change.Space),
+        `${change.Actor}: ${actionOf(change).toLowerCase()}`) },
+      { title: 'When', kind: 'number', cell: ({ At }) => date(At) },
+    ], changes));
 }
 
 const summary = (title, action, ...children) => el('section', { class: 'card', 'data-key': title },

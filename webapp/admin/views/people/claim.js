@@ -36,7 +36,7 @@ export async function claimQuestion(isForAdministrator) {
 const answers = ({ IsOpenNetwork }) => [
   option('Nobody', { type: 'radio', name: 'strangers', value: 'nobody', checked: true },
     `${IsOpenNetwork ? '' : 'Reading also needs an account or a link. '}`
-      + 'Turns off the protocols of SOS, dtfc, Hifadhi and Cloudstrype. You can change this later, under Rules.'),
+      + 'Turns off the protocols of SOS, dtfc, Hifadhi and Cloudstrype. You can change this under Settings.'),
   option('Anyone', { type: 'radio', name: 'strangers', value: 'anyone' },
     'Anyone who reaches this server can add and read public files, in a limited share of the space.'),
 ];

@@ -1,5 +1,6 @@
 // The servers of the directory: their parts, past failovers, and the planned switch. All from the route `directory`.
 
+import { timeOfDay } from '../../../shared/format.js';
 import { button, form, openDialog, select, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { isStorageServer, withCommands } from '../../directory.js';
@@ -8,7 +9,6 @@ import { at, date } from '../../format.js';
 import { host } from './table.js';
 
 const DAY = 86_400_000; // ms
-const minute = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });
 const EVENTS = {
   failure: (name) => `${name} stopped answering`,
   restart: (name) => `${name} was restarted`,
@@ -43,7 +43,7 @@ function inWords({ At, From, To, Reason }) {
   const day = date(At) === 'yesterday' ? 'Yesterday' : `On ${date(At)}`;
   const when = time.toDateString() === new Date().toDateString() ? 'At' : `${day} at`;
   const outcome = From === To ? 'it carried on as the primary' : `${host(To)} took over`;
-  return `${when} ${minute.format(time)}, ${EVENTS[Reason](host(From))}; ${outcome}.`;
+  return `${when} ${timeOfDay(At)}, ${EVENTS[Reason](host(From))}; ${outcome}.`;
 }
 
 async function switchPrimary({ notify }) {

@@ -1,7 +1,7 @@
 // This server's state, its drain progress, and the form for joining a network.
 
 import { el, facts } from '../../dom.js';
-import { at, count, plural } from '../../format.js';
+import { at, plural } from '../../format.js';
 import { state } from './table.js';
 
 const CHOICES = [
@@ -16,7 +16,6 @@ const CHOICES = [
  */
 export function ownState(here, node, drain, mostLeft) {
   const name = here.State;
-  const refused = Object.entries(here.Refused).filter(([, times]) => times > 0);
   return [
     el('p', {}, state(name), ` ${CHOICES.find(([value]) => value === name)?.[2] ?? ''}`),
     el('div', { class: 'choices', role: 'group', 'aria-label': 'State of this server' },
@@ -30,8 +29,6 @@ export function ownState(here, node, drain, mostLeft) {
       ` ${here.Mismatch}.`) : null,
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
       ['Health', here.Health === 0 ? 'good' : `slow or cut off, ${here.Health} of 8`],
-      ['Refused', refused.length ? refused.map(([reason, times]) => `${spaced(reason)}: ${count(times)}`).join(', ')
-        : null],
       ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
       ['System', node.System]]),
   ];
@@ -54,9 +51,6 @@ function drainProgress(drain, mostLeft) {
     el('progress', { max: Math.max(1, mostLeft), ...done, 'aria-label': 'Drained' }),
     el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
-
-/** Formats "WrongKey" as "wrong key". */
-const spaced = (name) => name.replace(/\B[A-Z]/g, ' $&').toLowerCase();
 
 /** Calls `onJoin` with the addresses typed. */
 export function joinForm(onJoin) {

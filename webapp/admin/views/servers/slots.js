@@ -31,7 +31,7 @@ function ignoreMissingDirectory(error) {
 }
 
 const smallFiles = ({ InlineBytes, MaxInlineBytes }) => card('Small files in the directory',
-  el('p', { class: 'hint' }, 'Private files of up to 4 KiB take no slots, but count as used space. '
+  el('p', { class: 'hint' }, 'Private files of up to 4 kB take no slots, but count as used space. '
     + 'Beyond this limit, new ones take slots like other files, which is slower.'),
   meter(InlineBytes, MaxInlineBytes, `${bytes(InlineBytes)} of ${bytes(MaxInlineBytes)}`));
 

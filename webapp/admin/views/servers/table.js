@@ -7,7 +7,8 @@ import { STATES, isOffline, page } from './members.js';
 
 const FILTER_THRESHOLD = 8; // servers; a shorter list has no filter
 const ID_CHARS = 8; // characters of an id that are shown
-const DEFAULT_GROUP = 'default';
+const JUST_NOW = 10; // seconds; a text that changed with each poll would shift the columns
+const DEFAULT = 'default'; // zone and group
 const STATE_CLASSES = { active: '', dead: 'bad', left: 'faint' };
 
 export class ServerTable {
@@ -64,31 +65,32 @@ export class ServerTable {
   }
 
   /**
-   * Builds the table. `own` is this server's id; `risk` counts the chunks whose only copy is on each server;
+   * Builds the table. `own` is the answer of `node`; `risk` counts the chunks whose only copy is on each server;
    * `directory` is the answer of that route.
    */
   draw(own, risk, directory) {
     const lost = new Map(risk.map(({ Id, Chunks }) => [Id, Chunks]));
     morphChildren(this.#zones,
       [...new Set(this.#rows.map((server) => server.Zone))].map((zone) => el('option', { value: zone })));
+    const isAlone = this.isAll && this.#rows.length === 1;
     const isPaged = this.#next !== null || this.#pages.length > 1;
     return [
       table('Servers', [
-        { title: 'Server', cell: (server) => nameCell(server, own) },
+        { title: 'Server', cell: (server) => nameCell(server, own.Id) },
         { title: 'Role', cell: (server) => role(server, directory) },
         partColumn(directory),
-        { title: 'Zone', cell: (server) => [server.Zone,
-          server.Group === DEFAULT_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
-        { title: 'State', cell: (server) => state(server.State) },
+        { title: 'Zone', has: () => this.#rows.some(({ Zone, Group }) => Zone !== DEFAULT || Group !== DEFAULT),
+          cell: ({ Zone, Group }) => [Zone, Group !== DEFAULT && el('p', { class: 'under' }, `group ${Group}`)] },
+        { title: 'State', cell: (server) => [state(server.State), lastSeen(server, own.Id)] },
         { title: 'Space used', cell: (server) => spaceUsed(server.Slots) },
         { title: 'Slots', kind: 'nowrap', cell: (server) => slots(server.Slots) },
         { title: 'Load', kind: 'number',
           cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
-        { title: 'Last seen', kind: 'nowrap', cell: (server) => lastSeen(server, own) },
-        { title: 'Chunks only here', kind: 'number', has: (server) => lost.get(server.Id),
+        { title: 'Chunks only here', kind: 'number', has: (server) => !isAlone && lost.get(server.Id),
           cell: (server) => onlyCopies(lost.get(server.Id)) },
-        { title: 'Version', cell: (server) => server.Version },
-        { title: 'Actions', spoken: true, has: (server) => isOffline(server) && server.Id !== own,
+        { title: 'Version', has: () => this.#rows.some(({ Version }) => Version !== own.Version),
+          cell: (server) => server.Version },
+        { title: 'Actions', spoken: true, has: (server) => isOffline(server) && server.Id !== own.Id,
           cell: (server) => el('button', {
             class: 'small quiet', type: 'button', 'data-do': 'forget', 'data-id': server.Id,
             'aria-label': `Forget ${server.Url}`,
@@ -138,7 +140,6 @@ function nameCell(server, own) {
     isWeb ? el('a', { href: server.Url, rel: 'noreferrer', class: 'nowrap' }, host(server.Url)) : server.Url,
     el('p', { class: 'under' }, el('span', { class: 'mono', title: server.Id }, server.Id.slice(0, ID_CHARS)),
       server.Id === own ? [' ', el('span', { class: 'pill' }, 'this server')] : null,
-      server.Role === 'storage' ? [' ', el('span', { class: 'pill faint' }, 'storage node')] : null,
       server.Preferred ? [' ', el('span', { class: 'pill faint' }, 'preferred')] : null),
   ];
 }
@@ -156,14 +157,9 @@ function slots({ Total, Used }) {
     : [`${count(Used)} used`, el('p', { class: 'under' }, `${count(Math.max(0, Total - Used))} free`)];
 }
 
-function lastSeen(server, own) {
-  if (server.Id === own) {
-    return 'now';
-  }
-  if (server.LastSeen === null) {
-    return 'not yet';
-  }
-  return server.LastSeen < 1 ? 'now' : `${span(server.LastSeen)} ago`;
+function lastSeen({ Id, LastSeen }, own) {
+  return Id !== own && el('p', { class: 'under' }, LastSeen === null ? 'not seen yet'
+    : `seen ${LastSeen < JUST_NOW ? 'just now' : `${span(LastSeen)} ago`}`);
 }
 
 function onlyCopies(chunks) {

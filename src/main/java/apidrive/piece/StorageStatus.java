@@ -48,7 +48,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         String form = layout.data() > 1 ? layout.data() + " + " + layout.parity() + " pieces"
                 : pieces + (pieces == 1 ? " copy" : " copies");
         return subject() + " " + form + " " + place(layout.location()) + ". " + safety()
-                + (report.inlineBytes() > 0 ? " Files of up to 4 KiB usually stay in the directory instead." : "");
+                + (report.inlineBytes() > 0 ? " Files of up to 4 kB usually stay in the directory instead." : "");
     }
 
     /** Says why files that are waiting cannot begin to move; empty if enough stores can take pieces. */

@@ -24,6 +24,7 @@ import apidrive.piece.desktop.DesktopClient;
 import apidrive.piece.desktop.DesktopNodes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -49,6 +50,13 @@ public final class DesktopResource {
         this.fingerprint = fingerprint;
     }
 
+    /** Says whether a server has a port for the command {@code apidrive member}. */
+    @GET
+    public Document port(@Context HttpServletRequest request) {
+        authenticator.requireAccountOrAdministrator(request);
+        return new Document().with("IsPortOpen", !servers(true, request.getServerName()).isEmpty());
+    }
+
     @POST
     @Consumes(Format.JSON_TYPE)
     public Document register(Document body, @Context HttpServletRequest request) {
@@ -62,7 +70,7 @@ public final class DesktopResource {
                 new Stores.Draft(address, fields.required("Name"), fields.text("Zone").orElse(""), Map.of());
         Optional<String> space = space(fields, caller);
         stores.requireMayAdd(space, caller);
-        List<String> servers = servers(client, request.getServerName());
+        List<String> servers = requireServers(client, request.getServerName());
         stores.add(space, draft, caller);
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
@@ -80,11 +88,15 @@ public final class DesktopResource {
         return Optional.empty();
     }
 
-    private List<String> servers(DesktopClient client, String requestedHost) {
-        boolean needsTls = client == DesktopClient.APIDRIVE;
+    private List<String> servers(boolean needsTls, String requestedHost) {
         List<DesktopUrl> own = needsTls && config.tlsPort().isEmpty() ? List.of() : config.urlsFor(requestedHost);
-        List<String> servers = Stream.concat(own.stream(), nodes.otherUrls().stream())
+        return Stream.concat(own.stream(), nodes.otherUrls().stream())
                 .filter(url -> url.isTls() || !needsTls).map(DesktopUrl::toString).distinct().toList();
+    }
+
+    private List<String> requireServers(DesktopClient client, String requestedHost) {
+        boolean needsTls = client == DesktopClient.APIDRIVE;
+        List<String> servers = servers(needsTls, requestedHost);
         if (servers.isEmpty()) {
             throw NO_MEMBER_PORT.because("no server has a port for this client; the operator can set "
                     + (needsTls ? "APIDRIVE_MEMBER_TLS_PORT" : "APIDRIVE_MEMBER_PORT or APIDRIVE_MEMBER_TLS_PORT"));

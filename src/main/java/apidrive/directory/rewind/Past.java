@@ -13,6 +13,7 @@ import java.util.Optional;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.Formats;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
@@ -55,7 +56,7 @@ record Past(Connection connection, Found top, Instant moment) {
             throws SQLException {
         Past oldest = oldest(connection, space, caller, now);
         if (moment.isBefore(oldest.moment())) {
-            throw MALFORMED.because("the history of this space begins at " + oldest.moment()
+            throw MALFORMED.because("the history of this space begins at " + Formats.utc(oldest.moment())
                     + "; choose a later time");
         }
         if (moment.isAfter(now.plus(MAX_CLOCK_LEAD))) {
@@ -104,7 +105,8 @@ record Past(Connection connection, Found top, Instant moment) {
     FileVersion version(FilePath file) throws SQLException {
         return Sql.first(connection, VERSION, row -> FileRows.version(row, file.name()), space(), require(file),
                 moment, moment).orElseThrow(() -> FILE_NOT_FOUND.because(
-                        "the version that '" + file + "' had at " + moment + " is no longer in the history"));
+                        "the version that '" + file + "' had at " + Formats.utc(moment)
+                        + " is no longer in the history"));
     }
 
     /** Returns a page of a folder, without the files whose version has been removed. Throws FILE_NOT_FOUND. */
@@ -118,6 +120,6 @@ record Past(Connection connection, Found top, Instant moment) {
 
     long require(FilePath path) throws SQLException {
         return find(path).orElseThrow(() -> FILE_NOT_FOUND.because("there was no "
-                + (path.isFolder() ? "folder" : "file") + " '" + path + "' at " + moment));
+                + (path.isFolder() ? "folder" : "file") + " '" + path + "' at " + Formats.utc(moment)));
     }
 }

@@ -34,7 +34,7 @@ import apidrive.directory.secret.MasterKey;
  */
 public final class Stores implements StoreSecrets {
     private static final int MAX_PER_SPACE = 64;  // each store is checked regularly
-    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._@+-]{0,63}");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@+'’(),&-]{0,63}");
     private static final String INSERT = """
             INSERT INTO directory.store (store, space, name, kind, zone, settings, secrets)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?) ON CONFLICT DO NOTHING""";
@@ -61,8 +61,8 @@ public final class Stores implements StoreSecrets {
         /** Throws MALFORMED for an invalid name or zone. */
         public Draft {
             if (!NAME.matcher(name).matches() || !zone.isEmpty() && !NAME.matcher(zone).matches()) {
-                throw MALFORMED.because("a name or zone has 1 to 64 letters, digits, spaces and . _ @ + -, and "
-                        + "begins with a letter or digit");
+                throw MALFORMED.because("a name or zone has 1 to 64 letters, digits, spaces and . _ @ + - ' ( ) , &, "
+                        + "and begins with a letter or digit");
             }
         }
 

@@ -18,6 +18,7 @@ import apidrive.cluster.replication.LeaseOwners;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 
@@ -237,9 +238,9 @@ public final class OwnerLimits {
 
     private Optional<ProblemException> refusal(long ofAddress, long ofAll) {
         return share.ofOneAddress().filter(limit -> ofAddress > limit)
-                .map(limit -> QUOTA_EXCEEDED.because("without signing in, one address may store " + limit
-                        + " bytes here, where a single chunk counts as 64 KiB and a file as 5 KiB more than its size; "
-                        + "sign in, or delete files and empty the trash"))
+                .map(limit -> QUOTA_EXCEEDED.because("without signing in, one address may store "
+                        + Formats.bytes(limit) + " here, where a single chunk counts as 66 kB and a file as 5 kB more "
+                        + "than its size; sign in, or delete files and empty the trash"))
                 .or(() -> share.ofAll().filter(limit -> ofAll > limit).map(limit -> QUOTA_EXCEEDED.because(
                         "clients that have not signed in have used up their share of this drive; sign in")));
     }

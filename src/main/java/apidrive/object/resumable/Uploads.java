@@ -31,6 +31,7 @@ import apidrive.common.owner.Owner;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.text.Formats;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
@@ -217,7 +218,7 @@ public final class Uploads {
 
     private void requireSize(long bytes) {
         if (bytes > maxBytes) {
-            throw TOO_LARGE.because("an object may have at most " + maxBytes + " bytes here");
+            throw TOO_LARGE.because("an object may have at most " + Formats.bytes(maxBytes) + " here");
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.text.Formats;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeWalk;
@@ -38,7 +39,7 @@ public final class ObjectPinner {
      */
     public <T> T pinAndCommit(OpenObject object, Label label, ObjectCommitter<T> committer) {
         if (object.object().size() > maxBytes) {
-            throw TOO_LARGE.because("an object may have at most " + maxBytes + " bytes here");
+            throw TOO_LARGE.because("an object may have at most " + Formats.bytes(maxBytes) + " here");
         }
         UUID pin = committer.newPin();
         boolean isCommitting = false;

@@ -17,6 +17,7 @@ import apidrive.chunk.Slots;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.text.Formats;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -204,6 +205,6 @@ public final class ObjectWriter {
     }
 
     private RuntimeException tooLarge() {
-        return TOO_LARGE.because("an object may have at most " + maxBytes + " bytes here");
+        return TOO_LARGE.because("an object may have at most " + Formats.bytes(maxBytes) + " here");
     }
 }

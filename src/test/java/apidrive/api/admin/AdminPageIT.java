@@ -8,11 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.text.Formats;
 import apidrive.common.wire.Chunk;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -86,6 +91,34 @@ class AdminPageIT {
         assertThat(browser.driver.getTitle()).isEqualTo("Jobs · Diagnostics · API Drive");
         assertThat(links("[aria-current]")).containsExactly("diagnostics", "diagnostics/jobs");
         assertThat(links(":focus")).containsExactly("diagnostics/jobs");
+    }
+
+    @Test
+    void pages_write_sizes_and_times_like_the_server() {
+        List<Long> sizes = List.of(0L, 999L, 1_050L, 1_450L, 9_960L, 65_536L, 999_499L, 999_500L, 1L << 50, 1L << 62);
+        List<Instant> times = IntStream.range(0, 24)
+                .mapToObj(i -> Instant.parse("2026-01-01T00:05:59Z").plus(Duration.ofHours(385L * i))).toList();
+        ZoneId zone = ZoneId.of((String) browser.driver
+                .executeScript("return Intl.DateTimeFormat().resolvedOptions().timeZone"));
+
+        Object written = browser.driver.executeAsyncScript("""
+                const [sizes, times, end] = arguments;
+                import('../shared/format.js').then(({ bytes, exactTime }) =>
+                    end([...sizes.map(Number).map(bytes), ...times.map(exactTime)]))""",
+                sizes.stream().map(String::valueOf).toList(), times.stream().map(String::valueOf).toList());
+
+        assertThat(written).isEqualTo(Stream.concat(sizes.stream().map(Formats::bytes),
+                times.stream().map(time -> Formats.time(time, zone))).toList());
+    }
+
+    @Test
+    void an_open_network_adds_a_server_without_a_token() {
+        browser.show("servers");
+        browser.click("Add a server");
+
+        browser.await("the command", () -> browser.find("dialog input[readonly]").getDomProperty("value")
+                .contains("--open-network true --network default --join http"));
+        browser.click("Done");
     }
 
     /** The addresses of all sections, and of the views without sections. */

@@ -36,6 +36,8 @@ class KeysPageIT {
                     () -> browser.text().contains("Servers") && !browser.text().contains(REMINDER));
 
             browser.click("Add a server");
+            browser.await("the warning", () -> browser.find("dialog[open]").getText().contains("cannot reach"));
+            browser.screenshot("join-warning");
             browser.click("Create token");
             browser.await("the command", () -> browser.find("dialog[open]").getText().contains("It works once"));
             browser.screenshot("join-token");

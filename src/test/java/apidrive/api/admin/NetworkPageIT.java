@@ -40,8 +40,8 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.await("three",
                 () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
                 .filter(pill -> pill.getText().equals("active")).count() == 3);
-        assertThat(row(firstNode)).contains("this server", "berlin", "now", "of 21 GB");
-        assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
+        assertThat(row(firstNode)).contains("this server", "berlin", "of 21 GB");
+        assertThat(row(NODES.get(1))).contains("oslo", "seen ").doesNotContain("this server");
         assertThat(browser.text()).contains("3 servers, all online");
         for (TestNode node : NODES) {
             long used = adminSession(node).get("slots").document().number("Used").orElseThrow();

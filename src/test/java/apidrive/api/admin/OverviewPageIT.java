@@ -100,9 +100,42 @@ class OverviewPageIT {
         try {
             browser.show("overview");
             browser.awaitText("· 2 files ·");
+            browser.show("files");
+            browser.awaitText("1 upload outside folders");
+            browser.screenshot("admin-uploads");
+
+            node.database().execute("UPDATE directory.object_pin SET encrypted = true");  // on its way to a folder
+            browser.show("overview");
+            browser.awaitText("· 1 file ·");
         } finally {
             node.database().execute("DELETE FROM directory.object_pin");
         }
+    }
+
+    @Test
+    void accounts_for_all_used_space_and_shows_who_did_what() {
+        mara.put(FILES + "mara/Holiday/plan.txt", "y".repeat(950));  // the latest change, and an earlier version
+        browser.show("overview");
+
+        browser.awaitText("Everything else");
+        browser.awaitText("plan.txt\nmara: saved");
+        assertThat(browser.driver.executeScript("""
+                const bars = [...document.querySelectorAll('[aria-label="Largest spaces"] progress')];
+                return bars.reduce((sum, bar) => sum + bar.value, 0) === bars.at(-1).max"""))
+                .isEqualTo(true);
+    }
+
+    @Test
+    void a_computer_is_offered_no_commands_while_no_port_is_open() {
+        assertThat(mara.ok("GET", "/api/drive/storage/members").get("IsPortOpen")).contains(false);
+
+        browser.driver.executeScript("""
+                import('../account/views/storage/add-store.js')
+                    .then(({ addStore }) => addStore({ scope: { IsShared: true }, providers: [] }))""");
+        browser.clickOn("dialog .choose");
+
+        browser.await("the reason", () -> browser.find("dialog[open]").getText().contains("accepts no computers"));
+        browser.clickOn("dialog [aria-label^=Close]");
     }
 
     @Test

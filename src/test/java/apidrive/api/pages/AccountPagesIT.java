@@ -303,7 +303,8 @@ class AccountPagesIT {
         browser.awaitText("its folder was renamed");
         browser.assertFitsAndIsAccessible("account-limit-list");
         browser.click("Storage");
-        browser.awaitText("To add a computer or cloud storage, ask an administrator.");
+        browser.awaitText("Files are stored as");
+        assertThat(browser.text()).doesNotContain("Add storage", "Choose where files go");
         browser.screenshot("account-storage-not-allowed");
     }
 

@@ -93,17 +93,17 @@ class StoragePageIT {
 
         browser.click("Add shared storage");
         browser.click("A WebDAV server");
-        browser.type("Name", "Office", Keys.TAB, node.uri("/dav/root/").toString(), Keys.TAB, "root", Keys.TAB,
+        browser.type("Name", "Tom's NAS", Keys.TAB, node.uri("/dav/root/").toString(), Keys.TAB, "root", Keys.TAB,
                 password, Keys.ENTER);
         browser.await("a failing store", () -> {  // the first health check may clear the error again
             node.database().execute("UPDATE directory.store SET failing_since = now(), error = 'refused' "
-                    + "WHERE name = 'Office' AND error IS NULL");
+                    + "WHERE name = 'Tom''s NAS' AND error IS NULL");
             return browser.text().contains("Sign in again");
         });
-        browser.click("Sign in again: Office");
+        browser.click("Sign in again: Tom's NAS");
         browser.type("User", "root", Keys.TAB, password, Keys.ENTER);
         browser.click("Done");
-        browser.click("Remove: Office");
+        browser.click("Remove: Tom's NAS");
         browser.click("Remove");
 
         browser.await("the store is gone", () -> admin.read("/api/drive/storage/shared").equals("[]"));

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -111,6 +112,15 @@ class ViewPageIT extends PageFixture {
 
         browser.click("Download all");
         assertThat(browser.download("Photos.zip")).content(StandardCharsets.ISO_8859_1).contains("sunset.png");
+
+        String webp = FILES + "mara/Photos/tiny.webp";  // the server makes no thumbnails of this type
+        mara.with("Content-Type", "image/webp")
+                .put(webp, Base64.getDecoder().decode("UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA=="));
+        browser.driver.navigate().refresh();
+        browser.await("the picture itself",
+                () -> "1".equals(browser.find("img[src$='tiny.webp']").getDomProperty("naturalWidth")));
+        assertThat(browser.consoleWarnings()).isEmpty();
+        mara.delete(webp);
 
         browser.click("sunset.png");
         browser.click("Delete");

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
+import apidrive.common.text.Formats;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
@@ -282,7 +283,7 @@ class ObjectLockTest {
     }
 
     private void assertLocked(Reply reply) {
-        assertThat(reply.is(403).text()).contains("locked until " + UNTIL.toString().substring(0, 10));
+        assertThat(reply.is(403).text()).contains("locked until " + Formats.utc(UNTIL));
     }
 
     private String put(S3Client client, String mode) {

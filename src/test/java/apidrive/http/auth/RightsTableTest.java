@@ -141,7 +141,7 @@ class RightsTableTest {
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key
             session | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
             session | PUT encryption/spaces/{name}/members/{member}
-            account | GET storage/spaces/{space}, POST storage/spaces/{space}/stores/{id}/verify
+            account | GET storage/spaces/{space}, POST storage/spaces/{space}/stores/{id}/verify, GET storage/members
             session | POST storage/clouds, PUT storage/clouds/{id}/credentials, POST storage/members
             session | GET webhooks/{space}, POST webhooks/{space}, POST webhooks/{space}/{id}/test
             session | PATCH webhooks/{space}/{id}, DELETE webhooks/{space}/{id}, POST webhooks/{space}/{id}/retry
