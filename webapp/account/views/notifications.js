@@ -32,5 +32,5 @@ function delivery({ HasMailServer, Email }) {
     return 'This drive sends no e-mail at present, because it has no mail server.';
   }
   return Email ? `E-mails go to ${Email}. Each sums up what is new, and you get at most six a day.`
-    : 'You get no e-mail at present, because your account has no address. An administrator can add one.';
+    : 'You get no e-mail at present, because your account has no address. Add one under Security.';
 }

@@ -92,6 +92,19 @@ class ShareLifeTest {
     }
 
     @Test
+    void a_share_takes_changes_from_at_most_50_credentials() {
+        Document link = share(ada, "ada/plans/");
+        node.database().execute("""
+                INSERT INTO directory.origin (kind, target, space, account, actor, credential, credential_kind,
+                                              credential_name, client, needs_review)
+                SELECT kind, target, space, account, actor, gen_random_uuid(), 'token', 'gone', client, false
+                  FROM directory.origin, generate_series(2, 50) WHERE kind = 'share'""");
+
+        change(link, "EndsAt", inDays(1)).is(200);
+        stranger.basic(appPassword(ada)).json("PATCH", url(link), "EndsAt", null).is(507);
+    }
+
+    @Test
     void a_link_that_does_not_work_says_why_and_can_be_reopened() {
         Document ended = share(ada, "ada/plans/a");
         end(ended, "1 hour");
@@ -193,6 +206,9 @@ class ShareLifeTest {
                                 .map(person -> person.text("Name").orElseThrow()).collect(Collectors.joining(" ")))
                         .as(text).isEqualTo(names));
         assertThat(ada.read("/api/drive/people?q=")).contains("Tom Baker").doesNotContain("doctor");
+        assertThat(stranger.basic(appPassword(ada))
+                .get("/ocs/v2.php/apps/files_sharing/api/v1/sharees?format=json&search=Tom%20Baker")
+                .one("ocs.data.exact.users.value.shareWith")).isEqualTo("tb");
         assertThat(share(ada, "ada/plans/", "With", "tom  baker").text("With")).contains("tb");
         assertThat(share(ada, "ada/plans/", "With", "Doctor@example.org").text("With")).contains("tb");
         ada.json("POST", SHARES, "Space", "ada", "Path", "", "With", "Baker").is(404);
