@@ -70,11 +70,12 @@ function nameCell(one) {
       !one.IsGroup && el('div', { class: 'folded' }, state(one))));
 }
 
-function state({ IsAdministrator, IsDisabled, HasPassword }) {
+function state({ IsAdministrator, IsDisabled, IsPaused, HasPassword, Provider }) {
   const pill = (kind, text) => el('span', { class: `pill ${kind}` }, text);
   if (IsDisabled) {
     return pill('warm', 'Disabled');
   }
-  return [HasPassword ? pill('', 'Active') : pill('faint', 'Invited'), ' ',
+  const active = IsPaused ? pill('warm', 'Paused') : pill('', 'Active');
+  return [HasPassword || Provider ? active : pill('faint', 'Invited'), ' ',
     IsAdministrator && pill('', 'Administrator')];
 }

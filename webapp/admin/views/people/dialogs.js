@@ -7,7 +7,7 @@ import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
 import { GB } from '../../format.js';
-import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
+import { administratorOption, displayNameField, endAccess, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
 import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
@@ -52,8 +52,9 @@ export async function edit(account, accounts, tools) {
   ], [
     !disabled && (isPerson ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))
       : button('Delete', instead(remove), 'quiet danger first')),
-    !account.IsGroup && !account.IsDisabled && button(account.HasPassword ? 'Reset password' : 'Invite again',
-      instead(resetPassword)),
+    !account.IsGroup && !account.IsDisabled && (account.Provider && !account.HasPassword
+      ? !disabled && button('End all access', instead(endAccess))
+      : button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword))),
     submit('Save'),
   ], async (values) => {
     const quota = values.quota === '' ? null : Math.round(values.quota * GB);

@@ -83,6 +83,19 @@ export async function resetPassword(account, { reload }) {
   }));
 }
 
+/** Resets an account that has no password here. The password link of the answer is not needed. */
+export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify }) {
+  confirmAction(`End all access of ${Name}?`, 'Choose this if an intruder may be using the account, and first change '
+    + `its password at ${Provider}. Its sessions, devices and keys end, and its links and shares are suspended until `
+    + `${Name} has reviewed them. If the account was linked by hand, you must link it again.${IsAdministrator
+      ? ' Single sign-on is suspended too if this administrator has changed it; keep it in your review.' : ''}`,
+  'End all access', async () => {
+    await api.post(`accounts/${Name}/password-link?lockOut=true`);
+    await reload();
+    notify(`All access of ${Name} has ended.`);
+  });
+}
+
 export function removeFactor({ Name }, { reload, notify }) {
   confirmAction(`Remove the second factor of ${Name}?`,
     `${Name} is signed out everywhere, and the password alone then signs in. Make sure that it is really ${Name} who `

@@ -88,10 +88,11 @@ function choices({ Name, DisplayName }, { HasFiles, IsEncrypted, HasObjectLock, 
   ];
 }
 
-function effects({ DisplayName }, { Credentials, GroupShares, Stores }) {
+function effects({ DisplayName, Provider }, { Credentials, GroupShares, Stores }) {
   return [
     `${DisplayName} is signed out everywhere, and the password ends`
       + `${Credentials > 0 ? `, with ${plural(Credentials, 'device or key', 'devices and keys')}` : ''}.`,
+    Provider && `Remove them at ${Provider} first, or a deleted account is created again at their next sign-in.`,
     GroupShares > 0 && `Groups keep ${plural(GroupShares, 'link or share', 'links and shares')} that they made.`,
     Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Keep `
       + 'these reachable until the files there have moved to the servers.',

@@ -6,7 +6,7 @@ import { el, table } from '../../../dom.js';
 
 export function groupsCard(provider, tools) {
   const target = ({ Group, IsDecided }) =>
-    Group ?? el('span', { class: `pill ${IsDecided ? 'faint' : 'warm'}` }, IsDecided ? 'Ignored' : 'None yet');
+    Group ?? el('span', { class: 'pill faint' }, IsDecided ? 'Ignored' : 'None yet');
   return el('section', { class: 'card' },
     el('div', { class: 'head' }, el('h2', {}, `Groups of ${provider.Name}`),
       el('button', { type: 'button', class: 'small quiet', click: () => choose(provider, {}, tools) }, 'Add a group')),
@@ -18,9 +18,8 @@ export function groupsCard(provider, tools) {
         cell: (row) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Choose: ${row.Name}`,
           click: () => choose(provider, row, tools) }, 'Choose') },
     ], provider.groups, 'Groups appear here when their members sign in.'),
-    provider.groups.some(({ IsDecided }) => !IsDecided) && el('p', { class: 'hint' }, 'A group is not created by '
-      + 'itself if the provider sends only its id, or its name is in use here. Choose a group for those that need a '
-      + 'folder.'));
+    provider.groups.some(({ IsDecided }) => !IsDecided) && el('p', { class: 'hint' }, 'A sign-in creates no group '
+      + 'for the administrators, for an id, or for a name that is in use here. Choose one where a folder is needed.'));
 }
 
 function choose({ Kind }, { Name, Group }, { notify, reload }) {

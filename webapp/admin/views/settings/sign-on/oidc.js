@@ -6,7 +6,7 @@ import * as api from '../../../api.js';
 import { card, el, facts } from '../../../dom.js';
 import { groupFields, groupRules, stepList } from '../provider-form.js';
 
-const NEW = { RedirectUris: [], Scopes: 'openid profile email', GroupsClaim: 'groups' };
+const NEW = { RedirectUris: [REDIRECT_URI], Scopes: 'openid profile email', GroupsClaim: 'groups' };
 
 /** `settings` is null if OpenID Connect is not set up. */
 export function oidcCard(settings, tools) {
@@ -36,12 +36,11 @@ function summary({ Name, Issuer, ClientId, AdministratorGroup, RequiredGroup }, 
 function editor(settings, { notify, reload }) {
   const text = (label, name, attributes, hint) =>
     field(label, { name, value: settings[name], required: true, ...VERBATIM, ...attributes }, hint);
-  const others = settings.RedirectUris.filter((uri) => uri !== REDIRECT_URI);
   const result = el('div', { role: 'status' });
   const test = submit('Test', '');
   return form([
     el('p', {}, 'At your provider, create a client with this redirect URI. Then enter what the provider shows.'),
-    copyField('Redirect URI', REDIRECT_URI),
+    copyField('Redirect URI', settings.RedirectUris[0]),
     text('Name', 'Name', { maxlength: 64, placeholder: 'Example Inc.' }, 'The button says “Sign in with” and this.'),
     text('Issuer', 'Issuer', { type: 'url', placeholder: 'https://id.example.org/realms/company' }),
     text('Client ID', 'ClientId'),
@@ -51,13 +50,13 @@ function editor(settings, { notify, reload }) {
     el('details', {}, el('summary', {}, 'Advanced'), el('div', { class: 'stack' },
       text('Scopes', 'Scopes', {}, 'Some providers send groups only for the scope “groups”.'),
       text('Claim with the groups', 'GroupsClaim', {}, 'For example groups, roles or realm_access.roles.'),
-      text('Further redirect URIs', 'others', { value: others.join(' '), required: false },
-        'One for each other address at which people open the drive, separated by spaces.'))),
+      text('Redirect URIs', 'uris', { value: settings.RedirectUris.join(' ') },
+        'One for each address at which people open the drive, separated by spaces.'))),
     result,
   ], [test, submit('Save'), settings !== NEW && button('Cancel', reload)], async (values, pressed) => {
     const { Name, Issuer, ClientId, ClientSecret, Scopes, GroupsClaim } = values;
     const body = { Name, Issuer, ClientId, ClientSecret: ClientSecret || undefined, Scopes, GroupsClaim,
-      RedirectUris: [REDIRECT_URI, ...values.others.split(/\s+/).filter(Boolean)], ...groupRules(values) };
+      RedirectUris: values.uris.trim().split(/\s+/), ...groupRules(values) };
     result.replaceChildren();
     if (pressed === test) {
       result.append(stepList((await api.post('oidc/test', body)).Steps));

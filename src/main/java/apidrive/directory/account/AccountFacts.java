@@ -24,12 +24,14 @@ import apidrive.common.sql.Sql;
  * @param signedInAt the last sign-in, or the last use of a session, device or key; empty if there was none in a year
  * @param managers   the names of a group's managers, sorted
  * @param viewers    the names of a group's viewers, sorted
+ * @param provider   the name of an identity provider that signs the account in
+ * @param isPaused   whether its credentials are refused until it signs in there again
  */
 public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> signedInAt, List<String> managers,
-        List<String> viewers) {
+        List<String> viewers, Optional<String> provider, boolean isPaused) {
     /** For an account that has been deleted meanwhile. */
     private static final AccountFacts NONE =
-            new AccountFacts(0, Optional.empty(), Optional.empty(), List.of(), List.of());
+            new AccountFacts(0, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty(), false);
     private static final int BATCH = 200;  // accounts in a statement
     private static final String WITH_ROLE = """
             ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
@@ -44,7 +46,10 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
                                 AND action IN ('sign-in', 'set-password') AND outcome = '%s'),
                             (SELECT max(used_at) FROM directory.session WHERE account = me.account),
                             (SELECT max(used_at) FROM directory.credential WHERE account = me.account)),
-                   %s, %s
+                   %s, %s, is_paused,
+                   (SELECT min(provider.name)
+                      FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
+                     WHERE account = me.account AND NOT is_suspended) AS provider
               FROM directory.account AS me JOIN directory.space AS own USING (account) WHERE account = ANY (?)"""
             .formatted(Audit.DONE, WITH_ROLE.formatted("manager"), WITH_ROLE.formatted("viewer"));
 
@@ -62,6 +67,7 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
     private static AccountFacts read(ResultSet row) throws SQLException {
         return new AccountFacts(row.getLong(3), Optional.ofNullable(row.getObject(2, Long.class)),
                 Instants.nullable(row, 4), Sql.list(row, "managers", String.class),
-                Sql.list(row, "viewers", String.class));
+                Sql.list(row, "viewers", String.class), Optional.ofNullable(row.getString("provider")),
+                row.getBoolean("is_paused"));
     }
 }

@@ -172,7 +172,11 @@ record Effects(Map<OriginKind, String> statements) {
                 SELECT person, space FROM directory.origin WHERE number = ANY (?))""",
             WEBHOOK, delete("webhook"),
             LIFECYCLE, delete("lifecycle"),
-            PROVIDER, delete("provider"),
+            // Only OpenID Connect pauses accounts.
+            PROVIDER, """
+            WITH deleted AS (%s RETURNING kind)
+            UPDATE directory.account SET is_paused = false WHERE is_paused AND 'oidc' IN (SELECT kind FROM deleted)"""
+                    .formatted(delete("provider")),
             APPLICATION, delete("application"),
             TOKEN, delete("credential")));
 

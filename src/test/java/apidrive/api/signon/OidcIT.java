@@ -106,6 +106,37 @@ class OidcIT {
     }
 
     @Test
+    void a_person_leaves_without_a_lost_file_or_a_broken_link() {
+        provider.put("11", "jan", "Support");
+        provider.put("12", "kim", "Support");
+        TestClient jan = signIn("11");
+        TestClient kim = signIn("12");
+        jan.put(FILES + "jan/notes", "own").is(201);
+        jan.put(FILES + "support/manual", "common").is(201);
+        String link = createLink(jan, "support/manual");
+        assertThat(admin.json("GET", "/api/admin/accounts").all("Provider")).contains("Example");
+        provider.put("11", "jan");
+        signIn("11").get(FILES + "support/manual").is(404);
+
+        admin.ok("POST", "/api/admin/accounts/jan/departure", "Files", "hand-over", "Successor", "kim");
+
+        jan.get("/api/drive/account").is(401);
+        assertThat(kim.read(FILES + "jan/notes")).isEqualTo("own");
+        assertThat(stranger.read(link)).isEqualTo("common");
+    }
+
+    @Test
+    void the_provider_answers_for_a_second_factor_that_the_drive_requires() {
+        node.directory().execute("UPDATE directory.policy SET second_factor = 'everybody'");
+        try {
+            allowedProgram(signIn("1")).get("/api/drive/account").is(200);
+            stranger.json("POST", "/api/drive/jwt", "Name", "local", "Password", PASSWORD).is(403);
+        } finally {
+            node.directory().execute("UPDATE directory.policy SET second_factor = DEFAULT");
+        }
+    }
+
+    @Test
     void another_node_completes_the_sign_in() {
         Trip trip = trip("1");
         try (TestNode other = TestNode.start(node.database(), Map.of())) {

@@ -191,6 +191,37 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void the_provider_goes_on_when_its_administrator_leaves() {
+        Audit.Actor ada = actor(people.open(OIDC, admit("1", "ada", "admins"), BROWSER));
+
+        accounts.delete("root", ada);
+
+        assertThat(admit("2", "bob").name()).isEqualTo("bob");
+        assertThat(accounts.get("ada").isAdministrator()).isTrue();
+    }
+
+    @Test
+    void removing_a_suspended_provider_resumes_its_accounts() {
+        Audit.Actor owner = localAdministrator("owner", OPERATOR);
+        admit("1", "ada");
+        database.execute("UPDATE directory.account SET is_paused = true WHERE name = 'ada'");
+        passwords.createLink("root", true, owner);
+
+        new Reviews(runner, null).remove(Optional.empty(), owner);
+
+        assertThat(providers.find(OIDC)).isEmpty();
+        assertThat(database.number("SELECT count(*) FROM directory.account WHERE is_paused")).isZero();
+    }
+
+    @Test
+    void a_linked_account_cannot_sign_in_with_a_cloud() {
+        Account ada = admit("1", "ada");
+
+        assertThatThrownBy(() -> runner.run(connection -> ExternalSignIn.open(connection, ada, "Box", BROWSER)))
+                .matches(FORBIDDEN::matches);
+    }
+
+    @Test
     void a_reset_of_an_account_removes_the_link_that_an_administrator_made() {
         accounts.create(Accounts.Draft.person("ada", Optional.empty(), Optional.empty()), root);
         links.add(OIDC, person("1", "ada"));

@@ -72,6 +72,7 @@ public final class AccountAdminResource {
                 .with("Email", account.email().orElse(null)).with("HasSecondFactor", account.hasSecondFactor())
                 .with("Managers", facts.managers()).with("Viewers", facts.viewers())
                 .with("Used", facts.used()).with("Quota", facts.quota().orElse(null))
+                .with("Provider", facts.provider().orElse(null)).with("IsPaused", facts.isPaused())
                 .with("SignedInAt", facts.signedInAt().orElse(null))
                 .with("CreatedAt", account.createdAt());
     }
