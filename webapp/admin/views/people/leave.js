@@ -29,8 +29,9 @@ export async function leave(person, { reload, notify }) {
     ...managed.map((group) => select(`New manager of ${group.DisplayName}`, `manager:${group.Name}`,
       [['', 'Nobody: administrators run it'], ...pairs(others.filter(({ Name }) => group.Members.includes(Name)))])),
     el('ul', { class: 'effects' }, effects(person, facts).map((text) => el('li', {}, text))),
-    option('Suspend their links and shares', { type: 'checkbox', name: 'distrusted' },
-      'Choose this if they should not keep access through a link that they made. Managers then review each one.'),
+    option('Suspend what they have set up', { type: 'checkbox', name: 'distrusted' },
+      'Choose this if they should not keep access through a link. Their links, shares and the members that they added '
+      + 'then wait for a manager’s review.'),
     progress,
   ], [button('Cancel', dialog.close), submit('Let them leave', 'danger')], async (values) => {
     for (const { Name } of managed.filter((group) => values[`manager:${group.Name}`])) {
@@ -88,12 +89,13 @@ function choices({ Name, DisplayName }, { HasFiles, IsEncrypted, HasObjectLock, 
   ];
 }
 
-function effects({ DisplayName, Provider }, { Credentials, GroupShares, Stores }) {
+function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, GroupShares, Stores }) {
   return [
     `${DisplayName} is signed out everywhere, and the password ends`
       + `${Credentials > 0 ? `, with ${plural(Credentials, 'device or key', 'devices and keys')}` : ''}.`,
     Provider && `Remove them at ${Provider} first, or a deleted account is created again at their next sign-in.`,
     GroupShares > 0 && `Groups keep ${plural(GroupShares, 'link or share', 'links and shares')} that they made.`,
+    IsAdministrator && 'Tokens, invitations and stores that they set up as an administrator wait for your review.',
     Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Keep `
       + 'these reachable until the files there have moved to the servers.',
   ].filter(Boolean);

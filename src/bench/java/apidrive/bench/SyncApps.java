@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-import com.zaxxer.hikari.HikariDataSource;
-
 import apidrive.common.sql.Database;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
@@ -26,6 +24,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Members;
+import com.zaxxer.hikari.HikariDataSource;
 
 /**
  * What sync apps cost: the listings after one change in a large tree, and many apps that wait for a change. Each of

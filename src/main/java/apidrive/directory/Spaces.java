@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-import com.google.common.math.LongMath;
-
 import apidrive.cluster.release.PendingReleases;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.owner.Owner;
@@ -33,6 +31,7 @@ import apidrive.directory.s3.MultipartRows;
 import apidrive.directory.store.StoragePolicy;
 import apidrive.directory.store.StoreRows;
 import apidrive.directory.store.Stores;
+import com.google.common.math.LongMath;
 
 /**
  * The rows of {@code space}: creation, settings, and the use of the {@link Quota}. Static methods run in the caller's

@@ -2,6 +2,14 @@ package apidrive.api.accounts;
 
 import java.util.stream.Stream;
 
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Members;
+import apidrive.directory.right.GroupRole;
+import apidrive.http.DocumentWriter;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -12,15 +20,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
-
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Members;
-import apidrive.directory.right.GroupRole;
-import apidrive.http.DocumentWriter;
-import apidrive.http.Fields;
-import apidrive.http.auth.Authenticator;
 
 /** The members of the caller's groups. Changes need a session: a stolen token could otherwise let its thief in. */
 @Path("/api/drive/groups/{name}/members")

@@ -3,15 +3,6 @@ package apidrive.api.accounts;
 import java.util.List;
 import java.util.stream.Stream;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.StreamingOutput;
-
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Spaces;
@@ -22,6 +13,14 @@ import apidrive.directory.s3.Multiparts;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
 
 /** The unfinished multipart uploads of S3 and of sync apps in the spaces of the caller and its groups. */
 @Path("/api/drive/account/uploads")

@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import com.google.common.collect.Iterators;
-import com.google.common.collect.Streams;
-
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Streams;
 
 /**
  * What the list of people shows beyond an {@link Account}. Reading it scans no space.

@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import jakarta.ws.rs.DELETE;
-
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -23,6 +21,7 @@ import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.GroupRole;
+import jakarta.ws.rs.DELETE;
 
 /**
  * The members of groups, and their roles. Each change has its row in the audit log. Methods throw NOT_FOUND and

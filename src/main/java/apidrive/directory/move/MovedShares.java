@@ -15,8 +15,8 @@ import apidrive.directory.share.Shares;
 
 /**
  * Moves the shares in a {@link MovedTree} if the mover may share in the target, and ends them otherwise. The mover
- * becomes their creator, like that of a new share in the target. They keep their origins and get the
- * mover's, so a reset of any of these accounts suspends them.
+ * becomes their creator, like that of a new share in the target. They keep their origins and get the mover's,
+ * so a reset of any of these accounts suspends them.
  */
 final class MovedShares {
     private static final int ROWS = 3;  // of one share: right, share and origin

@@ -16,11 +16,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.core.sync.RequestBody;
-
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
@@ -28,6 +23,10 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.EncryptedForm;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Tom leaves, and Ada stays. */
 class DeparturesTest {

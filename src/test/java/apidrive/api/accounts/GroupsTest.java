@@ -13,18 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import apidrive.api.s3.TestS3;
+import apidrive.api.sync.SyncApp;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.api.sync.SyncApp;
-import apidrive.app.TestNode;
-import apidrive.common.wire.Document;
-import apidrive.testing.Reply;
-import apidrive.testing.TestClient;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** A group with a manager, an editor and a viewer. RightsTableTest has the rights of each role. */
 class GroupsTest {
@@ -85,6 +87,33 @@ class GroupsTest {
         editor.browser().delete(item).is(403);
         manager.browser().delete(item).is(204);
         assertThat(trash()).isEmpty();
+    }
+
+    @Test
+    void what_an_editor_deletes_through_s3_stays_in_the_trash() {
+        try (TestS3 s3 = TestS3.on(node, "builder")) {
+            admin.ok("PUT", "/api/admin/accounts/" + team + "/members/builder");
+            try (S3Client key = s3.limitedClient("Space", team)) {
+                key.createBucket(create -> create.bucket("builds"));
+                key.putObject(put -> put.bucket("builds").key("a"), RequestBody.fromString("a"));
+
+                key.deleteObject(delete -> delete.bucket("builds").key("a"));
+            }
+        }
+
+        assertThat(trash()).hasSize(1);
+    }
+
+    @Test
+    void the_links_of_an_account_that_deletes_itself_are_suspended() {
+        String link = createLink(editor.browser(), team + "/plan");
+        admin.ok("PUT", "/api/admin/accounts/" + editor.name(), "IsAdministrator", true);
+
+        editor.browser().ok("DELETE", "/api/admin/accounts/" + editor.name());
+
+        stranger.get(link).is(404);
+        manager.browser().ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        stranger.get(link).is(200);
     }
 
     @ParameterizedTest

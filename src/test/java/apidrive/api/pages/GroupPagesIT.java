@@ -9,17 +9,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.app.TestNode;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
-
-import apidrive.app.TestNode;
-import apidrive.testing.TestAccounts;
-import apidrive.testing.TestClient;
-import apidrive.testing.TestFiles;
 
 /** Roles and a departure in the browser. Mara's role changes, and at last she is an administrator. */
 class GroupPagesIT {

@@ -6,19 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.directory.mail.PasswordMail;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PUT;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.StreamingOutput;
-
 import apidrive.api.files.FileDocuments;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -35,6 +22,18 @@ import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.AdministratorAnswer;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
 
 /** Accounts, groups, and the quotas of spaces. */
 @Path("/api/admin")

@@ -2,6 +2,12 @@ package apidrive.api.admin.drive;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Departures;
+import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -10,13 +16,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Departures;
-import apidrive.http.Fields;
-import apidrive.http.auth.AccessFilter;
 
 /** Lets a person leave. */
 @Path("/api/admin/accounts/{name}/departure")

@@ -39,7 +39,7 @@ class TrashRoutesTest extends TwoPeople {
     }
 
     @Test
-    void an_app_password_cannot_delete_for_good() {
+    void neither_an_app_password_nor_an_editor_can_delete_for_good() {
         Stream.of("a", "b", teamFolder + "c").peek(path -> write(ada, path)).forEach(this::delete);
 
         ada.client().delete(urls(ada).get("a")).is(403);
@@ -48,6 +48,8 @@ class TrashRoutesTest extends TwoPeople {
 
         ada.browser().delete(urls(ada).get("a")).is(204);
         assertThat(urls(ada)).containsOnlyKeys("b", teamFolder + "c");
+        ada.browser().delete(urls(ada).get(teamFolder + "c")).is(403);
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + ada.name() + "?role=manager");
         ada.browser().delete(trash(ada)).is(204);
         assertThat(urls(ada)).isEmpty();
     }
