@@ -29,6 +29,7 @@ const SOURCES = {
   stores: { subject: 'stores', interval: OFTEN, read: () => api.get('store-problems') },
   owners: { subject: 'lost directories', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
   mail: { subject: 'e-mail', interval: SELDOM, read: () => api.get('mail') },
+  ldap: { subject: 'LDAP', interval: SELDOM, read: async () => (await api.get('ldap')).LastRun },
   masterKey: { subject: 'the master key', interval: SELDOM, read: () => api.get('master-key') },
   changes: { subject: 'activity', interval: SELDOM, read: async () => (await api.get('changes?limit=4')).Entries },
   samples: { subject: 'requests', interval: SELDOM, read: () => api.get('history') },

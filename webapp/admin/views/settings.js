@@ -1,5 +1,6 @@
 // All that an administrator sets. The sections stand in the order of their tabs.
 
+import { ldap } from './settings/ldap.js';
 import { links } from './settings/links.js';
 import { mail } from './settings/mail.js';
 import { rules } from './settings/rules.js';
@@ -15,6 +16,7 @@ export const settings = {
     rules,
     links,
     'sign-on': signOn,
+    ldap,
     'second-factor': secondFactor,
     mail,
     tokens,

@@ -27,7 +27,8 @@ const list = new Intl.ListFormat('en-GB');
 
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
 export function problemsOf(
-  { directory, here, repair, storage, stores, mail, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
+  { directory, here, repair, storage, stores, mail, ldap,
+    servers = [], jobs = [], spaces = [], owners = [], samples = [] },
   failures, tools,
 ) {
   const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
@@ -54,6 +55,7 @@ export function problemsOf(
     here && here.State !== 'active' && notActive(here, tools),
     storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
     mail?.Server && isFailing(mail) && mailFailed(mail.Failure),
+    ldap?.Problem && ldapFailed(ldap.Problem),
     owners.length > 0 && keptForOthers(owners),
     ...spaces.filter((space) => isNearlyFull(space.Used, space.Quota)).map((space) => spaceFull(space, tools)),
     ...spaces.filter((space) => isNearlyFull(space.RowBytes, space.RowLimit)).map((space) => rowsFull(space, tools)),
@@ -144,6 +146,11 @@ const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
   title: `Server ${host(Url)} is ${fullness(Used, Total)}`,
   text: 'Delete files, add a server, or raise APIDRIVE_SLOTS if its disk has room.',
   actions: [['Free deleted files', () => freeDeleted(tools)], ['Add a server', addServer]],
+});
+
+const ldapFailed = (problem) => ({
+  key: 'ldap', state: 'LDAP needs attention', title: 'People who have left the LDAP server are not being disabled',
+  text: sentence(problem), actions: [['Show LDAP', '#settings/ldap']],
 });
 
 const jobFailed = (job, tools) => ({

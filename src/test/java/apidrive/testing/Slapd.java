@@ -93,6 +93,11 @@ public final class Slapd implements AutoCloseable {
                 .untilAsserted(() -> new Socket("127.0.0.2", tlsPort).close());
     }
 
+    /** Sends STOP, after which the server hangs, or CONT. */
+    public void signal(String name) {
+        run("", "kill -" + name + " " + process.pid());
+    }
+
     public String url() {
         return "ldap://127.0.0.1:" + port;
     }

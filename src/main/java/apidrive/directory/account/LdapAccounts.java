@@ -30,6 +30,13 @@ public final class LdapAccounts {
         Sql.run(connection, DELETE_PASSWORD, actor.account().orElseThrow());
     }
 
+    /** Removes a password that a linked account got while the provider was suspended, with its sessions. */
+    public static void removePassword(Connection connection, Account account, Audit.Actor actor) throws SQLException {
+        Accounts.lock(connection, account.name());
+        Audit.recordSuccess(connection, actor, "remove-password", account.name());
+        Sql.run(connection, DELETE_PASSWORD, account.id());
+    }
+
     /** False while the provider is suspended, so that an administrator can regain an account with a link. */
     static boolean includes(Connection connection, UUID account) throws SQLException {
         return Sql.first(connection, IS_LINKED, row -> true, account).isPresent();

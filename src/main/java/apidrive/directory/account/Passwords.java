@@ -191,8 +191,9 @@ public final class Passwords {
      *
      * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
      *                 the link is used, and can revoke it by changing the password
+     * @return empty for an account of the LDAP server, which can only be locked out; otherwise that throws FORBIDDEN
      */
-    public Link createLink(String name, boolean locksOut, Audit.Actor actor) {
+    public Optional<Link> createLink(String name, boolean locksOut, Audit.Actor actor) {
         return createLink(name, locksOut, Optional.empty(), actor);
     }
 
@@ -202,10 +203,10 @@ public final class Passwords {
      * address, and NOT_FOUND.
      */
     public Link createInvitation(String name, String email, Audit.Actor actor) {
-        return createLink(name, false, Optional.of(email), actor);
+        return createLink(name, false, Optional.of(email), actor).orElseThrow();
     }
 
-    private Link createLink(String name, boolean locksOut, Optional<String> invited, Audit.Actor actor) {
+    private Optional<Link> createLink(String name, boolean locksOut, Optional<String> invited, Audit.Actor actor) {
         return new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, name);
             if (invited.isPresent() && (account.hasPassword() || !account.email().equals(invited))) {
@@ -227,11 +228,14 @@ public final class Passwords {
                 Suspension.ofAppointees(connection, account.id(), creator);  // also if an intruder has demoted it
             }
             Accounts.deleteLinks(connection, account.id());
+            if (locksOut && LdapAccounts.includes(connection, account.id())) {
+                return Optional.empty();
+            }
             Link link = createLink(connection, account, invited.isPresent() ? Credential.MAILED_LINK : account.name());
             if (!creator.equals(Optional.of(account.id()))) {  // a reset deletes the account's own links anyway
                 Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, link.token().id()), actor);
             }
-            return link;
+            return Optional.of(link);
         });
     }
 
@@ -284,6 +288,7 @@ public final class Passwords {
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
+            LdapAccounts.refuse(connection, account);  // before the reset, which can remove the link to LDAP
             if (!link.isMailed()) {
                 SecondFactors.delete(connection, account.id());
             } else if (!needsCode) {

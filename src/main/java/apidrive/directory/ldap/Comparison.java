@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.directory.provider.Departures;
+import apidrive.directory.provider.Leavers;
 import apidrive.directory.provider.Link;
 import apidrive.directory.provider.Person;
 import apidrive.directory.provider.ProviderAccounts;
@@ -29,21 +29,21 @@ final class Comparison {
 
     final LdapProvider provider;
     private final ProviderAccounts accounts;
-    private final Departures departures;
+    private final Leavers leavers;
     private final Iterator<Link> links;
     private final Set<String> disabled;
     private final int people;
     private final int groups;
     /** The subjects of the enabled accounts that have lost their person, by the name of the account. */
-    private final TreeMap<String, String> leavers = new TreeMap<>();
+    private final TreeMap<String, String> gone = new TreeMap<>();
     private int stayers;
     private Optional<String> problem;
 
     Comparison(Database database, LdapProvider provider, Instant now) {
         this.provider = provider;
         this.accounts = new ProviderAccounts(database);
-        this.departures = new Departures(database, provider.stored());
-        this.disabled = departures.disabledAccounts();
+        this.leavers = new Leavers(database, provider.stored());
+        this.disabled = leavers.disabledAccounts();
         this.links = new ProviderLinks(database).all(LDAP).iterator();
         try (LdapServer server = provider.connect()) {
             Census.People census = new Census.People(server, provider.settings(), now);
@@ -58,17 +58,17 @@ final class Comparison {
     Optional<LdapRun> step(Instant now) {
         if (links.hasNext()) {
             follow(now);
-            if (!links.hasNext() && leavers.size() > Math.max(FEW, stayers)) {
+            if (!links.hasNext() && gone.size() > Math.max(FEW, stayers)) {
                 problem = problem.or(() -> Optional.of("More than half of the people seem to have left: "
-                        + LdapCheck.list(leavers.keySet()) + ". If that is right, disable them under People."));
+                        + LdapCheck.list(gone.keySet()) + ". If that is right, disable them under People."));
             }
             return Optional.empty();
         }
-        for (int count = 0; problem.isEmpty() && !leavers.isEmpty(); count++) {
+        for (int count = 0; problem.isEmpty() && !gone.isEmpty(); count++) {
             if (count == BATCH) {
                 return Optional.empty();
             }
-            departures.disable(leavers.pollFirstEntry().getValue());
+            leavers.disable(gone.pollFirstEntry().getValue());
         }
         return Optional.of(new LdapRun(now, people, groups, problem));
     }
@@ -87,7 +87,7 @@ final class Comparison {
             }
         }
         for (Person person : present) {
-            departures.enable(person.subject());
+            leavers.enable(person.subject());
             accounts.update(provider.stored(), person);
         }
     }
@@ -96,7 +96,7 @@ final class Comparison {
         if (person.isPresent()) {
             stayers++;
         } else {
-            leavers.put(account, link.person().subject());
+            gone.put(account, link.person().subject());
         }
     }
 

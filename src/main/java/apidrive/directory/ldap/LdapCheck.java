@@ -67,7 +67,8 @@ final class LdapCheck implements AutoCloseable {
 
     private CheckStep address(String step) {
         socket = Transport.connect(settings.address, LdapServer.TIMEOUT);
-        return passed(step, settings.address.host() + " answers on port " + settings.address.port() + ".");
+        return passed(step, "The host " + settings.address.host() + " answers on port " + settings.address.port()
+                + ".");
     }
 
     private CheckStep tls(String step) {
@@ -96,7 +97,7 @@ final class LdapCheck implements AutoCloseable {
     private CheckStep base(String step) {
         return Stream.of(settings.base, settings.groupBase).distinct().filter(dn -> !server.hasEntry(dn)).findFirst()
                 .map(dn -> failed(step, "The server has no entry " + dn + ", or hides it from the bind DN."))
-                .orElse(passed(step, settings.base + " exists."));
+                .orElse(passed(step, "The entry " + settings.base + " exists."));
     }
 
     private CheckStep people(String step) {
@@ -137,7 +138,7 @@ final class LdapCheck implements AutoCloseable {
         LdapPerson person = found.get(0);
         String dn = person.entry().dn();
         if (!person.isEnabled(now)) {
-            return failed(step, dn + " is disabled or has expired.");
+            return failed(step, "The account " + dn + " is disabled or has expired.");
         }
         Optional<String> refusal =
                 password.flatMap(typed -> throttle.apply(name, () -> server.refusal(person, typed)));
@@ -146,9 +147,11 @@ final class LdapCheck implements AutoCloseable {
         }
         Set<String> groups = server.groupsOf(person);
         if (!rules.admits(groups)) {
-            return failed(step, dn + " is not in the group '" + rules.required().orElseThrow() + "'.");
+            return failed(step,
+                    "The account " + dn + " is not in the group '" + rules.required().orElseThrow() + "'.");
         }
-        return passed(step, dn + " can sign in" + (rules.appoints(groups) ? " as an administrator" : "") + ". Groups: "
+        return passed(step, "The account " + dn + " can sign in"
+                + (rules.appoints(groups) ? " as an administrator" : "") + ". Groups: "
                 + (groups.isEmpty() ? "none" : list(groups)) + "."
                 + (password.isEmpty() ? " The password was not tested." : ""));
     }

@@ -51,8 +51,8 @@ final class LdapConnection implements AutoCloseable {
         }
     }
 
-    /** A search in the subtree of {@code base}. */
-    record Query(LdapName base, String filter, List<String> attributes) {
+    /** A search in the subtree of {@code base}. It ends after the page that exceeds {@code limit} entries. */
+    record Query(LdapName base, String filter, List<String> attributes, int limit) {
     }
 
     private final LimitedSocket socket;
@@ -95,9 +95,9 @@ final class LdapConnection implements AutoCloseable {
     boolean search(Query query, Consumer<LdapEntry> receiver) {
         try {
             byte[] cookie = null;
-            for (int page = 0; page < MAX_PAGES; page++) {
+            for (int page = 0, count = 0; page < MAX_PAGES && count <= query.limit(); page++) {
                 context.setRequestControls(new Control[] {new PagedResultsControl(PAGE, cookie, Control.NONCRITICAL)});
-                read(query, SearchControls.SUBTREE_SCOPE, receiver);
+                count += read(query, SearchControls.SUBTREE_SCOPE, receiver);
                 cookie = cookie();
                 if (cookie == null) {
                     return true;
@@ -119,7 +119,7 @@ final class LdapConnection implements AutoCloseable {
     boolean exists(Query query) {
         try {
             context.setRequestControls(null);
-            return read(query, SearchControls.OBJECT_SCOPE, entry -> { });
+            return read(query, SearchControls.OBJECT_SCOPE, entry -> { }) > 0;
         } catch (NameNotFoundException | PartialResultException e) {
             return false;
         } catch (NamingException e) {
@@ -127,16 +127,17 @@ final class LdapConnection implements AutoCloseable {
         }
     }
 
-    private boolean read(Query query, int scope, Consumer<LdapEntry> receiver) throws NamingException {
+    /** Returns the number of entries. */
+    private int read(Query query, int scope, Consumer<LdapEntry> receiver) throws NamingException {
         SearchControls controls = new SearchControls();
         controls.setSearchScope(scope);
         controls.setReturningAttributes(query.attributes().toArray(String[]::new));
         controls.setReturningObjFlag(false);  // otherwise JNDI deserialises Java objects in entries (RFC 2713)
         socket.startRequest();
-        boolean isFound = false;
+        int count = 0;
         try {
             NamingEnumeration<SearchResult> results = context.search(query.base(), query.filter(), controls);
-            for (; results.hasMore(); isFound = true) {
+            for (; results.hasMore(); count++) {
                 receiver.accept(new LdapEntry(results.next()));
             }
         } catch (PartialResultException e) {
@@ -145,7 +146,7 @@ final class LdapConnection implements AutoCloseable {
                 throw e;
             }
         }
-        return isFound;
+        return count;
     }
 
     /** Returns null after the last page. */

@@ -36,7 +36,7 @@ record LdapPerson(String subject, String name, LdapEntry entry) {
         try {
             return entry.text(attribute).map(Long::parseLong).orElse(0L);
         } catch (NumberFormatException e) {
-            throw new LdapFailure(attribute + " of " + entry.dn() + " is not a number.", e);
+            throw new LdapFailure("The " + attribute + " of " + entry.dn() + " is not a number.", e);
         }
     }
 }

@@ -17,7 +17,9 @@ import apidrive.directory.ldap.LdapConnection.Query;
 final class LdapServer implements AutoCloseable {
     /** For each answer. A directory in the same company needs milliseconds. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int MAX_NAME = 256;  // characters of a typed name
+    private static final int MAX_NAME = 256;  // characters of the name of a person or group
+    private static final int MAX_NAMESAKES = 10;  // this and the next limit the memory that a server can occupy
+    private static final int MAX_GROUPS = 50_000;
     private static final List<String> NO_ATTRIBUTES = List.of("1.1");  // RFC 4511 §4.5.1.8
 
     private final LdapSettings settings;
@@ -34,7 +36,7 @@ final class LdapServer implements AutoCloseable {
     }
 
     boolean hasEntry(LdapName dn) {
-        return connection.exists(new Query(dn, "(objectClass=*)", NO_ATTRIBUTES));
+        return connection.exists(new Query(dn, "(objectClass=*)", NO_ATTRIBUTES, 1));
     }
 
     /**
@@ -60,7 +62,7 @@ final class LdapServer implements AutoCloseable {
 
     /** Passes on every entry that matches the filter for people. Returns false if the server has cut the list. */
     boolean listEntries(Consumer<LdapEntry> receiver) {
-        return connection.search(people(settings.peopleFilter), receiver);
+        return connection.search(people(settings.peopleFilter, Integer.MAX_VALUE), receiver);
     }
 
     /** Returns empty if the entry has no name or no id. */
@@ -96,23 +98,23 @@ final class LdapServer implements AutoCloseable {
 
     private boolean searchGroups(String filter, Consumer<String> receiver) {
         String attribute = settings.dialect.groupNameAttribute;
-        return connection.search(new Query(settings.groupBase, filter, List.of(attribute)),
-                group -> group.text(attribute).ifPresent(receiver));
+        return connection.search(new Query(settings.groupBase, filter, List.of(attribute), MAX_GROUPS),
+                group -> group.text(attribute).filter(name -> name.length() <= MAX_NAME).ifPresent(receiver));
     }
 
     private List<LdapPerson> find(String filter) {
         List<LdapPerson> found = new ArrayList<>();
-        if (!connection.search(people(Filters.both(settings.peopleFilter, filter)),
+        if (!connection.search(people(Filters.both(settings.peopleFilter, filter), MAX_NAMESAKES),
                 entry -> person(entry).ifPresent(found::add))) {
             throw new LdapFailure("The search for one person exceeded a limit of the server.");
         }
         return found;
     }
 
-    private Query people(String filter) {
+    private Query people(String filter, int limit) {
         Dialect dialect = settings.dialect;
         return new Query(settings.base, filter, Stream.of(List.of(dialect.idAttribute, settings.nameAttribute),
-                dialect.addressAttributes, LdapPerson.ATTRIBUTES).flatMap(List::stream).distinct().toList());
+                dialect.addressAttributes, LdapPerson.ATTRIBUTES).flatMap(List::stream).distinct().toList(), limit);
     }
 
     @Override

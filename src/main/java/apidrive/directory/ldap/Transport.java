@@ -50,7 +50,7 @@ final class Transport {
                 failure = e;
             }
         }
-        throw new LdapFailure("%s accepts no connection on port %d (%s). Check the port and the firewall."
+        throw new LdapFailure("The host %s accepts no connection on port %d (%s). Check the port and the firewall."
                 .formatted(address.host(), address.port(), failure.getMessage()), failure);
     }
 

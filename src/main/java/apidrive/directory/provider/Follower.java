@@ -18,6 +18,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.LdapAccounts;
 import apidrive.directory.account.Members;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -115,6 +116,9 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         Sql.run(connection, ADD_SPONSORS, account.id(), provider.id());
         boolean madeAdministrator = followAdministrators(account, groups, link.given());
         Sql.run(connection, SET_GIVEN, array("uuid", memberships), madeAdministrator, kind(), account.id());
+        if (provider.kind() == ProviderKind.LDAP && account.hasPassword()) {
+            LdapAccounts.removePassword(connection, account, actor);
+        }
         return ExternalSignIn.setProfile(connection, account.name(), person.displayName(), person.email(), actor);
     }
 

@@ -3,17 +3,22 @@ package apidrive.directory.ldap;
 import static apidrive.directory.provider.ProviderKind.LDAP;
 import static apidrive.testing.Slapd.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFactor.ROUTE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Audit;
 import apidrive.directory.provider.ProviderLinks;
+import apidrive.directory.provider.Providers;
 import apidrive.directory.secret.Totp;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
@@ -26,6 +31,10 @@ import org.junit.jupiter.api.Test;
 /** Setting up LDAP, and signing in with it. */
 class LdapSignInIT extends Company {
     private static final String NEW_PASSWORD = "several unrelated words";
+    /** The routes that take a password. */
+    private static final List<String> ROUTES =
+            List.of("/api/drive/session", "/api/drive/jwt", "/api/auth/login", "/api/rest-auth/login/");
+    private static final String BODY = "{\"name\": \"%s\", \"password\": \"%s\"}";
 
     @Test
     void the_first_sign_in_creates_the_account_with_its_groups_and_rights() {
@@ -70,10 +79,10 @@ class LdapSignInIT extends Company {
         slapd.person(base, "twin2", "mail: twins@example.org");
         save();
 
-        for (String route : List.of("/api/drive/session", "/api/drive/jwt", "/api/auth/login")) {
-            String body = "{\"name\": \"bob\", \"password\": \"%s\"}";
-            assertThat(TestClient.of(node).postJson(route, body.formatted("")).status()).as(route).isIn(400, 401);
-            TestClient.of(node).postJson(route, body.formatted(PASSWORD)).is(200);
+        TestClient stranger = TestClient.of(node);
+        for (String route : ROUTES) {
+            assertThat(stranger.postJson(route, BODY.formatted("bob", "")).status()).as(route).isIn(400, 401);
+            stranger.postJson(route, BODY.formatted("bob", PASSWORD)).is(200);
         }
         assertThat(List.of("b*", "*", "bob)(uid=*", "twins@example.org"))
                 .allSatisfy(name -> signIn(name, PASSWORD).is(401));
@@ -115,8 +124,9 @@ class LdapSignInIT extends Company {
                 .contains(List.of("unknown"));
         signIn("emma", PASSWORD).is(401);
         String subject = new ProviderLinks(database).all(LDAP).findFirst().orElseThrow().person().subject();
-        new ProviderLinks(database).link(LDAP, subject, Optional.of("emma"), new Audit.Actor("operator", null));
+        emma.ok("POST", "/api/admin/providers/ldap/link", "Subject", subject, "Account", "emma");
 
+        emma.get("/api/drive/account").is(200);
         signIn("emma", PASSWORD).is(200);
         signIn("emma", TestAccounts.PASSWORD).is(401);
     }
@@ -129,8 +139,80 @@ class LdapSignInIT extends Company {
 
         finn.json("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW_PASSWORD).is(403);
         admin.post("accounts/finn/password-link").is(403);
+        admin.json("POST", "accounts/finn/invitation", "Email", "finn@example.org").is(403);
 
         assertThat(account("finn").hasPassword()).isFalse();
+    }
+
+    @Test
+    void locking_an_account_ends_its_access_and_gives_no_link() {
+        slapd.person(base, "joan");
+        save();
+        TestClient joan = browser("joan");
+        TestClient app = joan.signedOut().basic(appPassword(joan));
+
+        assertThat(admin.ok("POST", "accounts/joan/password-link?lockOut=true").get("Url")).isEmpty();
+
+        joan.get("/api/drive/account").is(401);
+        app.get("/api/drive/account").is(401);
+        signIn("joan", PASSWORD).is(200);
+    }
+
+    @Test
+    void the_second_factor_applies_and_basic_takes_no_ldap_password() {
+        slapd.person(base, "kim");
+        save();
+        TestClient kim = browser("kim");
+        kim.json("POST", ROUTE, "Password", "wrong").is(403);
+        Totp app = new Totp(kim.ok("POST", ROUTE, "Password", PASSWORD).text("Secret").orElseThrow());
+        List<String> codes = TestFactor.codesOf(kim.ok("PUT", ROUTE, "Code", app.code(node.now())));
+        TestClient stranger = kim.signedOut();
+
+        for (String route : ROUTES) {
+            assertThat(stranger.postJson(route, BODY.formatted("kim", PASSWORD)).status()).as(route).isIn(400, 403);
+        }
+        stranger.get("/dav/", "Authorization",
+                "Basic " + Base64.getEncoder().encodeToString(("kim:" + PASSWORD).getBytes(UTF_8))).is(401);
+        stranger.ok("POST", "/api/drive/session", "Name", "kim", "Password", PASSWORD, "Code", codes.get(0));
+    }
+
+    @Test
+    void the_reset_of_an_administrator_suspends_the_server_that_they_have_set() {
+        TestClient intruder = invite(admin, "lena");
+        admin.ok("PUT", "accounts/lena", "IsAdministrator", true);
+        slapd.group(base, "admins", slapd.person(base, "mallory"));
+        intruder.json("PUT", "/api/admin/ldap", slapd.settings(base, "AdministratorGroup", "admins")).ok();
+        TestClient mallory = browser("mallory");
+
+        admin.ok("POST", "accounts/lena/password-link?lockOut=true");
+
+        mallory.get("/api/drive/account").is(401);
+        signIn("mallory", PASSWORD).is(401);
+        assertThat(account("mallory").isAdministrator()).isFalse();
+
+        String token = TestAccounts.tokenOf(admin.ok("POST", "accounts/mallory/password-link"));
+        mallory.signedOut().ok("POST", "/api/drive/password-link", "Token", token, "Password", NEW_PASSWORD);
+        save();
+        runJob();
+        signIn("mallory", NEW_PASSWORD).is(401);
+        signIn("mallory", PASSWORD).is(200);
+    }
+
+    @Test
+    void a_server_that_hangs_holds_only_twelve_sign_ins() {
+        slapd.person(base, "nora");
+        save();
+        LdapSignIn source = new LdapSignIn(database, new Providers(database, masterKey), node::now);
+        slapd.signal("STOP");
+        CompletableFuture<?>[] attempts = IntStream.range(0, 13).mapToObj(any -> CompletableFuture.supplyAsync(
+                () -> source.verify("nora", "wrong", null), task -> new Thread(task).start()))
+                .toArray(CompletableFuture<?>[]::new);
+        try {
+            assertThatThrownBy(CompletableFuture.anyOf(attempts)::join).cause().matches(Problem.BUSY::matches);
+        } finally {
+            slapd.signal("CONT");
+            CompletableFuture.allOf(attempts).exceptionally(failure -> null).join();
+        }
     }
 
     @Test

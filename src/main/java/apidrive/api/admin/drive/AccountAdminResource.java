@@ -117,7 +117,8 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
             @Context HttpServletRequest request) {
-        return describe(name, passwords.createLink(name, locksOut, AccessFilter.actor(request)));
+        return passwords.createLink(name, locksOut, AccessFilter.actor(request)).map(link -> describe(name, link))
+                .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null));
     }
 
     /** Invites an account again. {@code Email} must be its address, so that an administrator has seen it. */

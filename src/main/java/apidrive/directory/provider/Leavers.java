@@ -16,7 +16,7 @@ import apidrive.directory.origin.Origins;
  * Disables the accounts of people who have left a provider, and enables them when they are back. An account that an
  * administrator has disabled stays so. Changes throw FORBIDDEN if the provider is suspended. Thread-safe.
  */
-public record Departures(Database database, Provider provider) {
+public record Leavers(Database database, Provider provider) {
     private static final Audit.Actor ACTOR = new Audit.Actor(Follower.ACTOR, null);
     private static final String LINKED = """
             SELECT account.name FROM directory.provider_link JOIN directory.account USING (account)
