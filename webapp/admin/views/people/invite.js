@@ -107,12 +107,6 @@ export function removeFactor({ Name }, { reload, notify }) {
 }
 
 function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
-  if (!Url) {
-    dialog.show(el('p', {}, `All access of ${Name} has ended. The LDAP password still signs in, so change it on the `
-      + 'LDAP server if an intruder may know it.'),
-    el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
-    return;
-  }
   dialog.show(MailFailure && el('p', { class: 'error' }, `The e-mail was not sent: ${sentence(MailFailure)}`),
     el('p', {}, SentTo ? `The invitation is sent to ${SentTo}. You can also pass on its link yourself. `
       : `Send this link to ${Name}, who chooses a password with it. `,
