@@ -88,7 +88,7 @@ class SignOnPagesIT {
         assertThat(app.poll().one("loginName")).isEqualTo("ben");
         assertThat(browser.driver.getCurrentUrl()).doesNotContain("code=");
         browser.open(node.uri("/drive/"));
-        browser.awaitText("design");
+        browser.awaitText("Design");
     }
 
     private void useTheCommandLine(Path folder) {
