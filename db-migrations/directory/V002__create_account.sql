@@ -12,6 +12,7 @@ CREATE TABLE directory.account (
     created_at       timestamptz      NOT NULL DEFAULT now(),
     reset_at         timestamptz,
     sponsors         text[]           NOT NULL DEFAULT '{}',
+    formerly_managed uuid[]           NOT NULL DEFAULT '{}',
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
 );
 
@@ -34,6 +35,8 @@ COMMENT ON COLUMN directory.account.created_at IS 'When the account was created'
 COMMENT ON COLUMN directory.account.reset_at IS 'Last reset, or suspension of one credential; null: never';
 COMMENT ON COLUMN directory.account.sponsors IS
     'Names of the accounts that have appointed this one or could set its password, and of their sponsors';
+COMMENT ON COLUMN directory.account.formerly_managed IS
+    'Groups in which the account has lost the role of manager since its last reset';
 
 CREATE TABLE directory.membership (
     member   uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,

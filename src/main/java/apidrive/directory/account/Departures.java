@@ -14,6 +14,8 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.SpacePurge;
 import apidrive.directory.Spaces;
+import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.GroupRole;
 
 /**
@@ -112,7 +114,7 @@ public final class Departures {
                 throw SPACE_ENCRYPTED.because("only '" + person.name() + "' has the key of these files; ask them to "
                         + "copy the files to a group, or keep the account, or delete the files");
             }
-            endAccess(connection, person, leaver);
+            endAccess(connection, person, leaver, actor);
             Audit.recordSuccess(connection, actor, "leave", person.name() + " files=hand-over to=" + heir.name());
             if (preview.hasFiles()) {
                 replaceWithGroup(connection, person, actor);
@@ -133,7 +135,7 @@ public final class Departures {
         return new PriorityTransaction(database, true).call(connection -> {
             Account person = lock(connection, leaver, actor);
             if (Spaces.isEmpty(connection, person.name())) {
-                endAccess(connection, person, leaver);
+                endAccess(connection, person, leaver, actor);
                 delete(connection, person, actor);
                 return true;
             }
@@ -169,10 +171,12 @@ public final class Departures {
                 Sql.list(row, "last_managed", String.class), lastKeys), person.id()).orElseThrow();
     }
 
-    private static void endAccess(Connection connection, Account person, Leaver leaver) throws SQLException {
+    private static void endAccess(Connection connection, Account person, Leaver leaver, Audit.Actor actor)
+            throws SQLException {
         Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
         if (leaver.isDistrusted()) {
             revocation.endEverything(true);
+            Suspension.ofAppointees(connection, person.id(), Origins.lockAccount(connection, actor));
         } else {
             revocation.endCredentials();
         }
@@ -180,7 +184,7 @@ public final class Departures {
 
     private static void disable(Connection connection, Account person, Leaver leaver, Audit.Actor actor)
             throws SQLException {
-        endAccess(connection, person, leaver);
+        endAccess(connection, person, leaver, actor);
         Accounts.update(connection, person,
                 new Accounts.Update(Optional.empty(), Optional.of(false), Optional.of(true)), actor);
     }

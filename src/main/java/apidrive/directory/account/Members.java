@@ -115,19 +115,22 @@ public final class Members {
         } else {
             Sql.run(connection, DELETE, member.id(), group.id());
         }
+        Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
         if (isLower(role, old)) {
-            Suspension.ofLostRights(connection, member.id(), actor);
+            if (old.get() == GroupRole.MANAGER) {
+                Suspension.recordFormerManager(connection, member.id(), group.id());
+            }
+            Suspension.ofLostRights(connection, member.id(), space, actor);
         }
-        recordOrigin(connection, group, member.id(), old, role, actor);
+        recordOrigin(connection, space, member.id(), old, role, actor);
         Audit.recordSuccess(connection, actor,
                 role.isEmpty() ? "remove-member" : old.isEmpty() ? "add-member" : "change-role",
                 group.name() + " " + member.name() + role.map(given -> " " + given.text()).orElse(""));
     }
 
     /** A lower role keeps its origins: an intruder could otherwise hide a member from the reset by lowering it. */
-    private static void recordOrigin(Connection connection, Account group, UUID member, Optional<GroupRole> old,
-            Optional<GroupRole> role, Audit.Actor actor) throws SQLException {
-        Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
+    private static void recordOrigin(Connection connection, Optional<Integer> space, UUID member,
+            Optional<GroupRole> old, Optional<GroupRole> role, Audit.Actor actor) throws SQLException {
         Origins.Target byAdministrator = new Origins.Target(OriginKind.MEMBER, member, space);
         Origins.Target byManager = new Origins.Target(OriginKind.ROLE, member, space);
         if (old.isEmpty() || role.isEmpty()) {
@@ -139,10 +142,13 @@ public final class Members {
         }
     }
 
-    /** The lock on the group makes its managers take turns, so that two cannot each rely on the other to stay. */
+    /**
+     * The lock on the group makes its managers take turns, so that two cannot each rely on the other to stay. A
+     * manager's transaction has no priority: a stolen session could otherwise cancel the reset of its account.
+     */
     private void manage(String groupName, Audit.Actor actor, Database.Step change) {
         database.autocommit(connection -> require(connection, groupName, actor, GroupRole.MANAGER));
-        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
+        Database.Step step = connection -> {
             Accounts.lock(connection, groupName);
             Account group = require(connection, groupName, actor, GroupRole.MANAGER);
             change.on(connection);
@@ -150,7 +156,12 @@ public final class Members {
                 throw LAST_MANAGER.because("you are the last manager of this group; make another member a manager "
                         + "first");
             }
-        });
+        };
+        if (actor.isAdministrator()) {
+            new PriorityTransaction(database, true).run(step);
+        } else {
+            database.run(step);
+        }
     }
 
     /** Returns a group in which the actor has this role, or that it administers. */

@@ -191,7 +191,8 @@ public final class Passwords {
      *
      * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
      *                 the link is used, and can revoke it by changing the password
-     * @return empty for an account of the LDAP server, which can only be locked out; otherwise that throws FORBIDDEN
+     * @return empty for an account of the LDAP server, which can only be locked out; otherwise that throws FORBIDDEN.
+     *         Also empty for a group, whose lock-out suspends the appointees of the person who had its name
      */
     public Optional<Link> createLink(String name, boolean locksOut, Audit.Actor actor) {
         return createLink(name, locksOut, Optional.empty(), actor);
@@ -213,7 +214,12 @@ public final class Passwords {
                 throw MALFORMED.because(account.name() + " has a password already, or another e-mail address");
             }
             if (account.isGroup()) {
-                throw MALFORMED.because("a group has no password");
+                if (!locksOut) {
+                    throw MALFORMED.because("a group has no password");
+                }
+                Audit.recordSuccess(connection, actor, "lock-out", account.name());
+                Suspension.ofAppointees(connection, account.id(), Origins.lockAccount(connection, actor));
+                return Optional.empty();
             }
             if (!locksOut) {
                 LdapAccounts.refuse(connection, account);

@@ -28,6 +28,7 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
+    private static final int ATTEMPTS = 10;  // an opponent must win each of them
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
 
     private static final String BEGIN = "SELECT pg_backend_pid(), CASE WHEN ? THEN pg_advisory_xact_lock(?, 0) END";
@@ -40,8 +41,20 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
              WHERE waits_for = ? AND blocker NOT IN (
                    SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ?::integer AND granted)""";
 
-    /** Runs the work like {@link Database#inTransaction}. */
+    /** Runs the work like {@link Database#inTransaction}, and again if another such transaction has cancelled it. */
     <T> T call(Database.Work<T> work) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return attempt(work);
+            } catch (SqlFailure e) {
+                if (attempt == ATTEMPTS || !e.is(SqlFailure.QUERY_CANCELED)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private <T> T attempt(Database.Work<T> work) {
         return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
             int backend =
                     Sql.first(connection, BEGIN, row -> row.getInt(1), isByAdministrator, LOCK_CLASS).orElseThrow();

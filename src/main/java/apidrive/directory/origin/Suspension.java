@@ -43,18 +43,29 @@ public final class Suspension {
             """;
     private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + IS_OF_GROUP);
     private static final String MARK_IN_SPACE = MARK.formatted("origin.space = ? AND NOT " + Origins.MANAGES);
-    /** A manager can read the addresses of the links that the group has inherited. An invited one has read none. */
+    /**
+     * A manager can read the addresses of the links that the group has inherited, and knows them after stepping down.
+     * An invited one has read none.
+     */
     private static final String MARK_INHERITED_LINKS = """
             UPDATE directory.origin SET needs_review = true, account = NULL WHERE number IN (
                 SELECT min(number)
-                  FROM directory.account AS me JOIN directory.membership ON member = me.account
+                  FROM directory.account AS me CROSS JOIN LATERAL (
+                       SELECT group_id FROM directory.membership WHERE member = me.account AND role = 'manager'
+                        UNION
+                       SELECT unnest(me.formerly_managed)) AS managed
                   JOIN directory.share ON creator = group_id AND secret IS NOT NULL
                   JOIN directory.origin ON (origin.space, origin.share) = (share.space, share.id)
-                 WHERE me.account = ? AND role = 'manager' AND (reset_at IS NOT NULL OR is_disabled)
+                 WHERE me.account = ? AND (reset_at IS NOT NULL OR is_disabled)
                  GROUP BY share.space, share.id HAVING NOT bool_or(needs_review))
             RETURNING number, kind""";
+    private static final String ADD_MANAGED = """
+            UPDATE directory.account SET formerly_managed = array_remove(formerly_managed, given.id) || given.id
+              FROM (SELECT ?::uuid) AS given (id) WHERE account = ?""";
+    private static final String FORGET_MANAGED =
+            "UPDATE directory.account SET formerly_managed = '{}' WHERE account = ? AND formerly_managed <> '{}'";
     /**
-     * What outlives an account in a group gets further origins: the account that took its rights away, and the
+     * What outlives an account in a group gets further origins: the account that took its rights there away, and the
      * managers that gave them. Otherwise an intruder could hide a link or a member from the reset, by setting it up
      * with a second account and removing that one. An administrator's reset suspends no members.
      */
@@ -65,7 +76,8 @@ public final class Suspension {
                    kind, target, space, heir.*, actor, client, false, credential_kind, credential_name,
                    origin.created_at, saved
               FROM directory.origin JOIN directory.account AS me USING (account), LATERAL (
-                   SELECT ?::uuid, ?::uuid WHERE kind = 'share' OR NOT ?
+                   SELECT ?::uuid, ?::uuid
+                    WHERE (kind = 'share' OR NOT ?) AND origin.space = COALESCE(?::integer, origin.space)
                     UNION ALL
                    SELECT account, credential FROM directory.origin AS given
                     WHERE (given.kind, given.person, given.space) = ('role', me.account, origin.space))
@@ -120,6 +132,7 @@ public final class Suspension {
     public static void ofAccount(Connection connection, UUID account, boolean isAddressProven) throws SQLException {
         suspend(connection, MARK_ALL, account, isAddressProven);
         suspend(connection, MARK_INHERITED_LINKS, account);
+        Sql.run(connection, FORGET_MANAGED, account);
         Sql.run(connection, END_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }
@@ -169,6 +182,17 @@ public final class Suspension {
      * @param actor the client that has taken the rights away
      */
     public static void ofLostRights(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
+        ofLostRights(connection, account, Optional.empty(), actor);
+    }
+
+    /**
+     * Suspends what an account has set up like {@link #ofLostRights(Connection, UUID, Audit.Actor)}.
+     *
+     * @param space the only space in which the account has lost a role, and so the only one for which the actor
+     *              answers from now on; empty for all
+     */
+    public static void ofLostRights(Connection connection, UUID account, Optional<Integer> space, Audit.Actor actor)
+            throws SQLException {
         Optional<UUID> heir = Origins.lockAccount(connection, actor);
         boolean leavesNoHeir = heir.equals(Optional.of(account))
                 && Sql.first(connection, IS_DISABLED, row -> true, account).isPresent();
@@ -177,9 +201,14 @@ public final class Suspension {
         Shares.deleteUnauthorized(connection, account);
         suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
         Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
-                account);
+                space.orElse(null), account);
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
+    }
+
+    /** Makes the next reset of an account suspend the inherited links of a group that it no longer manages. */
+    public static void recordFormerManager(Connection connection, UUID account, UUID group) throws SQLException {
+        Sql.run(connection, ADD_MANAGED, group, account);
     }
 
     private static void suspend(Connection connection, String mark, Object... values) throws SQLException {

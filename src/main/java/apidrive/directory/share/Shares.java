@@ -101,18 +101,24 @@ public final class Shares {
             AND creator = ? AND NOT (SELECT is_administrator FROM directory.account WHERE account = creator)
             AND (SELECT account <> creator AND NOT is_group
                    FROM directory.space JOIN directory.account USING (account) WHERE space.space = share.space)""";
-    /** The spaces of the groups in which the account {@code creator} cannot share. */
+    /** The spaces of the groups in which the account in the placeholder cannot share. */
     private static final String IN_LOST_GROUP = """
             EXISTS (SELECT FROM directory.space JOIN directory.account AS team USING (account), directory.account AS me
-                     WHERE space.space = share.space AND team.is_group AND me.account = creator
+                     WHERE space.space = share.space AND team.is_group AND me.account = %s
                        AND (me.is_disabled OR NOT me.is_administrator AND NOT EXISTS (
                             SELECT FROM directory.membership
-                             WHERE member = creator AND group_id = team.account AND role <> 'viewer')))""";
-    private static final String DELETE_TO_SELF =
-            DELETE + "AND creator = ? AND share.subject = 'account ' || creator AND " + IN_LOST_GROUP;
+                             WHERE member = me.account AND group_id = team.account AND role <> 'viewer')))""";
+    private static final String DELETE_TO_SELF = DELETE
+            + "AND creator = ? AND share.subject = 'account ' || creator AND " + IN_LOST_GROUP.formatted("creator");
+    /** What a bucket's policy or ACL gives to an account that has changed them. */
+    private static final String DELETE_GRANTS_TO_SELF = """
+            DELETE FROM directory.bucket_grant AS own USING directory.origin JOIN directory.share
+                ON (share.space, share.id) = (origin.space, origin.share) AND share.subject = 'bucket'
+             WHERE origin.account = ? AND (own.space, own.bucket) = (share.space, share.entry)
+               AND own.subject = 'account ' || origin.account AND\s""" + IN_LOST_GROUP.formatted("origin.account");
     private static final String PASS_TO_GROUPS = """
             UPDATE directory.share SET creator = (SELECT account FROM directory.space WHERE space = share.space)
-             WHERE creator = ? AND\s""" + IN_LOST_GROUP;
+             WHERE creator = ? AND\s""" + IN_LOST_GROUP.formatted("creator");
 
     /** What a share allows, and until when. */
     public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
@@ -236,6 +242,7 @@ public final class Shares {
      */
     public static void passToGroups(Connection connection, UUID creator) throws SQLException {
         Sql.run(connection, DELETE_TO_SELF, creator);
+        Sql.run(connection, DELETE_GRANTS_TO_SELF, creator);
         Sql.run(connection, PASS_TO_GROUPS, creator);
     }
 

@@ -26,6 +26,8 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Tom leaves, and Ada stays. */
@@ -143,6 +145,22 @@ class DeparturesTest {
         assertThat(links).allMatch(link -> stranger.get(link).status() == 404);
         ada.browser().ok("POST", "/api/drive/account/review/keep", "IsAll", true, "KeepsUrls", true);
         assertThat(links).allMatch(link -> stranger.get(link).status() == 200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_appointees_of_a_robbed_leaver_are_suspended_then_or_later(boolean isDistrusted) {
+        admin.ok("PUT", "/api/admin/accounts/" + tom.name(), "IsAdministrator", true);
+        tom.browser().ok("PUT", "/api/admin/accounts/" + ada.name(), "IsAdministrator", true);
+        tom.browser().write(files + "plan", "text");
+
+        leave("Files", "hand-over", "Successor", ada.name(), "IsDistrusted", isDistrusted).is(200);
+
+        if (!isDistrusted) {
+            ada.browser().get("/api/admin/accounts").is(200);
+            admin.ok("POST", "/api/admin/accounts/" + tom.name() + "/password-link?lockOut=true");
+        }
+        ada.browser().get("/api/admin/accounts").is(403);
     }
 
     @Test

@@ -8,10 +8,12 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A group with a manager, an editor and a viewer. RightsTableTest has the rights of each role. */
 class GroupsTest {
@@ -105,6 +108,27 @@ class GroupsTest {
     }
 
     @Test
+    void a_bucket_policy_gives_nothing_to_the_former_member_who_wrote_it() {
+        try (TestS3 s3 = TestS3.on(node, "writer")) {
+            admin.ok("PUT", "/api/admin/accounts/" + team + "/members/writer");
+            try (S3Client key = s3.limitedClient("Space", team)) {
+                key.createBucket(create -> create.bucket("reports"));
+                key.putObject(put -> put.bucket("reports").key("a"), RequestBody.fromString("a"));
+                key.putBucketPolicy(put -> put.bucket("reports").policy("""
+                        {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": {"AWS": "writer"},
+                         "Action": "s3:GetObject", "Resource": "arn:aws:s3:::reports/*"}]}"""));
+            }
+            assertThat(s3.client().getObjectAsBytes(get -> get.bucket("reports").key("a")).asUtf8String())
+                    .isEqualTo("a");
+
+            admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/writer");
+
+            assertThatThrownBy(() -> s3.client().getObjectAsBytes(get -> get.bucket("reports").key("a")))
+                    .isInstanceOf(S3Exception.class);
+        }
+    }
+
+    @Test
     void the_links_of_an_account_that_deletes_itself_are_suspended() {
         String link = createLink(editor.browser(), team + "/plan");
         admin.ok("PUT", "/api/admin/accounts/" + editor.name(), "IsAdministrator", true);
@@ -139,18 +163,20 @@ class GroupsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"the creator", "the remover", "a manager"})
+    @ValueSource(strings = {"the creator", "the remover", "a manager", "a former manager"})
     void a_reset_suspends_the_link_of_a_former_member(String whose) {
         SyncApp remover = SyncApp.invite(admin, "remover");
         admin.ok("PUT", "/api/admin/accounts/" + remover.name(), "IsAdministrator", true);
         String link = createLink(editor.browser(), team + "/plan");
         remover.browser().delete(member(editor)).is(204);
+        SyncApp former = SyncApp.invite(admin, "former");
+        List.of("manager", "viewer").forEach(role -> setRole(manager, former, role).is(204));
 
-        TestClient afterReset = reset(Map.of("the creator", editor, "the remover", remover, "a manager", manager)
-                .get(whose));
+        TestClient afterReset = reset(Map.of("the creator", editor, "the remover", remover, "a manager", manager,
+                "a former manager", former).get(whose));
 
         stranger.get(link).is(404);
-        (whose.equals("the creator") ? manager.browser() : afterReset)
+        (whose.equals("the creator") || whose.equals("a former manager") ? manager.browser() : afterReset)
                 .ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
         stranger.get(link).is(200);
     }
@@ -174,6 +200,31 @@ class GroupsTest {
         assertThat(owner.get("/api/drive/groups/" + team + "/members").documents())
                 .map(one -> one.text("Role").orElseThrow()).containsExactly("editor", "editor", "manager", "manager");
         stranger.get(link).is(200);
+    }
+
+    @Test
+    void the_reset_of_a_manager_suspends_nothing_in_other_groups() {
+        String link = createLink(editor.browser(), team + "/plan");
+        SyncApp outsider = SyncApp.invite(admin, "outsider");
+        createGroup(admin, team + "-chess", outsider.name() + ":manager", editor.name() + ":editor");
+        outsider.browser().delete("/api/drive/groups/" + team + "-chess/members/" + editor.name()).is(204);
+
+        reset(outsider);
+
+        stranger.get(link).is(200);
+    }
+
+    @Test
+    void a_manager_who_keeps_changing_roles_cannot_prevent_the_own_reset() {
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        setRole(manager, accomplice, "editor").is(204);
+
+        TestClient.concurrently(4, n -> n == 0 ? reset(manager).get(file).status() : IntStream.range(0, 200)
+                .map(round -> setRole(manager, accomplice, round % 2 == 0 ? "viewer" : "editor").status())
+                .filter(status -> status == 401).findFirst().orElse(0));
+
+        manager.browser().get(file).is(401);
+        accomplice.browser().get(file).is(404);
     }
 
     @Test
