@@ -59,7 +59,7 @@ GRANT SELECT, INSERT, DELETE ON directory.favourite TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.store, directory.storage_policy, directory.piece_set,
       directory.piece, directory.piece_deletion TO "${runner}";
 
-GRANT SELECT, INSERT, UPDATE, DELETE ON directory.origin TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.origin, directory.exposure TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.copy_report, directory.weak_pin TO "${runner}";
 GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";

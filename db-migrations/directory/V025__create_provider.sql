@@ -16,7 +16,9 @@ CREATE TABLE directory.provider (
     uptime              interval    NOT NULL DEFAULT '0',
     checked_at          timestamptz,
     is_suspended        boolean     NOT NULL DEFAULT false,
-    sponsors            text[]      NOT NULL DEFAULT '{}'
+    sponsors            text[]      NOT NULL DEFAULT '{}',
+    server              text        NOT NULL,
+    server_sponsors     text[]      NOT NULL DEFAULT '{}'
 );
 
 COMMENT ON TABLE directory.provider IS 'One row per identity provider; at most one of each kind';
@@ -39,6 +41,9 @@ COMMENT ON COLUMN directory.provider.checked_at IS 'Last check, whether it passe
 COMMENT ON COLUMN directory.provider.is_suspended IS 'Whether it is refused until an administrator has reviewed it';
 COMMENT ON COLUMN directory.provider.sponsors IS
     'Names of the accounts that have changed the provider, its links or its groups, and of their sponsors';
+COMMENT ON COLUMN directory.provider.server IS 'SHA-256 of the settings that decide which server vouches for a person';
+COMMENT ON COLUMN directory.provider.server_sponsors IS
+    'Names of the account that last replaced the server, and of its sponsors; empty for the first server';
 
 CREATE TABLE directory.provider_link (
     kind               text        NOT NULL REFERENCES directory.provider ON DELETE CASCADE,
@@ -121,3 +126,23 @@ ALTER TABLE directory.account ADD COLUMN is_disabled_by_provider boolean NOT NUL
 
 COMMENT ON COLUMN directory.account.is_disabled_by_provider IS
     'Whether a job has disabled it because the person has left, and may enable it again';
+
+ALTER TABLE directory.account ADD COLUMN provider_email text;
+
+COMMENT ON COLUMN directory.account.provider_email IS
+    'The address, if an identity provider has set it; no reset link is mailed there';
+
+CREATE TABLE directory.exposure (
+    account uuid        NOT NULL REFERENCES directory.account ON DELETE CASCADE,
+    sponsor text        NOT NULL,
+    server  text        NOT NULL,
+    since   timestamptz NOT NULL DEFAULT now(),
+    PRIMARY KEY (account, sponsor, server)
+);
+
+COMMENT ON TABLE directory.exposure IS
+    'One row per way in which an administrator could have signed in as an account, through an identity provider';
+COMMENT ON COLUMN directory.exposure.account IS 'The account';
+COMMENT ON COLUMN directory.exposure.sponsor IS 'Name of the administrator, or of one of their sponsors';
+COMMENT ON COLUMN directory.exposure.server IS 'The server that they named, as in provider; empty: they made a link';
+COMMENT ON COLUMN directory.exposure.since IS 'First sign-in through that server, or the time of the link';

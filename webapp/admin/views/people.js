@@ -16,7 +16,8 @@ export const people = {
   title: 'People',
   icon: 'people',
   async show(view, tools) {
-    const all = await api.get('accounts');
+    const [all, { Providers }] = await Promise.all([api.get('accounts'), api.get('providers')]);
+    const oidc = Providers.find(({ Kind }) => Kind === 'oidc');
     const accounts = all.filter((one) => !one.IsGroup);
     const groups = all.filter((one) => one.IsGroup);
     const groupsOf = (account) => groups.filter((group) => group.Members.includes(account.Name));
@@ -36,7 +37,7 @@ export const people = {
           USED,
           { title: 'Last sign-in', kind: 'nowrap spread',
             cell: ({ SignedInAt }) => (SignedInAt ? date(SignedInAt) : 'Never') },
-          { title: 'Second factor', kind: 'spread', cell: ({ HasSecondFactor }) => (HasSecondFactor ? 'On' : 'Off') },
+          { title: 'Second factor', kind: 'spread', cell: (account) => secondFactor(account, oidc) },
           actions,
         ], accounts.filter(matches), text ? 'No account has this name.'
           : 'There is no account yet. Invite a person: you get a link to send to them.')),
@@ -68,6 +69,14 @@ function nameCell(one) {
   return el('div', { class: 'named' }, one.IsGroup ? iconTile('people') : faceTile(titleOf(one)),
     el('div', {}, titleOf(one), titleOf(one) !== one.Name && el('p', { class: 'under' }, one.Name),
       !one.IsGroup && el('div', { class: 'folded' }, state(one))));
+}
+
+/** A provider of OpenID Connect asks for the second factor itself; a password of the drive goes past it. */
+function secondFactor({ HasSecondFactor, HasPassword, Provider }, oidc) {
+  if (oidc && Provider === oidc.Name && !HasPassword) {
+    return 'Provider decides';
+  }
+  return HasSecondFactor ? 'On' : 'Off';
 }
 
 function state({ IsAdministrator, IsDisabled, IsPaused, HasPassword, Provider }) {

@@ -25,7 +25,7 @@ export function waitingCard(provider, tools) {
       + 'in until you decide. The others get a new account at their next sign-in.'),
     table(`People of ${provider.Name} without an account`, [
       personColumn,
-      { title: 'Same name or address', cell: ({ Namesake }) => Namesake ?? 'No account' },
+      { title: 'Suggested account', cell: ({ Namesake }) => Namesake ?? 'None' },
       { title: 'Actions', spoken: true, kind: 'actions',
         cell: (person) => [action('Link', person, () => link(provider, person, tools)), ' ',
           action('Dismiss', person, () => dismiss(person))] },
@@ -39,7 +39,8 @@ function link({ Kind, Name }, person, { notify, reload }) {
       ['Id', person.Subject]]),
     field('Account', { name: 'account', value: person.Namesake, ...VERBATIM },
       'Leave it empty to create a new account.'),
-    el('p', {}, 'This person gets all files of that account, so make sure that both are the same person. The account '
+    el('p', {}, 'This person gets all files of that account, and its app passwords and keys get the groups of this '
+      + 'person. So make sure that both are the same person: an equal name or address is no proof. The account '
       + `signs in with ${Name} from now on: its password ends${Kind === 'oidc' ? ', unless it is your own' : ''}.`),
   ], [button('Cancel', dialog.close), submit('Link')], async ({ account }) => {
     await api.post(`providers/${Kind}/link`, { Subject: person.Subject, Account: account.trim() || null });

@@ -23,7 +23,7 @@ import com.google.common.collect.Streams;
  * @param signedInAt the last sign-in, or the last use of a session, device or key; empty if there was none in a year
  * @param managers   the names of a group's managers, sorted
  * @param viewers    the names of a group's viewers, sorted
- * @param provider   the name of an identity provider that signs the account in
+ * @param provider   the name of an identity provider that signs the account in; of two, that of LDAP
  * @param isPaused   whether its credentials are refused until it signs in there again
  */
 public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> signedInAt, List<String> managers,
@@ -46,9 +46,9 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
                             (SELECT max(used_at) FROM directory.session WHERE account = me.account),
                             (SELECT max(used_at) FROM directory.credential WHERE account = me.account)),
                    %s, %s, is_paused,
-                   (SELECT min(provider.name)
+                   (SELECT provider.name
                       FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
-                     WHERE account = me.account AND NOT is_suspended) AS provider
+                     WHERE account = me.account AND NOT is_suspended ORDER BY kind LIMIT 1) AS provider
               FROM directory.account AS me JOIN directory.space AS own USING (account) WHERE account = ANY (?)"""
             .formatted(Audit.DONE, WITH_ROLE.formatted("manager"), WITH_ROLE.formatted("viewer"));
 

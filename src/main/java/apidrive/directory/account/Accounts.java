@@ -50,6 +50,7 @@ public final class Accounts {
     private static final String BY_NAME = SELECT + "WHERE name = ?";
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
+    private static final String BY_RESET_EMAIL = BY_EMAIL + " AND email IS DISTINCT FROM provider_email";
     private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
     private static final String INSERT = """
@@ -60,7 +61,8 @@ public final class Accounts {
     private static final String OVERRULE_PROVIDER = """
             UPDATE directory.account SET is_disabled_by_provider = false
              WHERE account = ? AND is_disabled_by_provider""";
-    private static final String SET_EMAIL = "UPDATE directory.account SET email = ? WHERE account = ?";
+    private static final String SET_EMAIL =
+            "UPDATE directory.account SET email = ?, provider_email = NULL WHERE account = ?";
     private static final String DELETE = "DELETE FROM directory.account WHERE account = ?";
     private static final String DELETE_LINKS = "DELETE FROM directory.credential WHERE account = ? AND kind = 'link'";
 
@@ -112,6 +114,11 @@ public final class Accounts {
     /** Returns the account with this address, ignoring case. */
     public Optional<Account> findByEmail(String email) {
         return Account.parseEmail(email).flatMap(valid -> first(BY_EMAIL, valid));
+    }
+
+    /** Returns the account whose reset links go to this address. None go to one that an identity provider has set. */
+    public Optional<Account> findByResetEmail(String email) {
+        return Account.parseEmail(email).flatMap(valid -> first(BY_RESET_EMAIL, valid));
     }
 
     public Optional<Account> findById(UUID id) {

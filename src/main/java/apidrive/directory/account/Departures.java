@@ -15,7 +15,6 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.SpacePurge;
 import apidrive.directory.Spaces;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.GroupRole;
 
 /**
@@ -176,7 +175,7 @@ public final class Departures {
         Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
         if (leaver.isDistrusted()) {
             revocation.endEverything(true);
-            Suspension.ofAppointees(connection, person.id(), Origins.lockAccount(connection, actor));
+            Exposures.endWithAppointees(connection, person, Origins.lockAccount(connection, actor), actor);
         } else {
             revocation.endCredentials();
         }

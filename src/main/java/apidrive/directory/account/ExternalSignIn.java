@@ -28,6 +28,7 @@ public final class ExternalSignIn {
                SET display_name = ?, email = (SELECT ? EXCEPT SELECT email FROM directory.account
                                                                WHERE email = ? AND account <> ?)
              WHERE account = ? RETURNING email""";
+    private static final String MARK_EMAIL = "UPDATE directory.account SET provider_email = email WHERE account = ?";
 
     private ExternalSignIn() {
     }
@@ -72,13 +73,19 @@ public final class ExternalSignIn {
         new Revocation(connection, account, Optional.empty()).endSignIns();
     }
 
-    /** Sets what an identity provider says of a person; an empty value changes nothing. Returns the account. */
+    /**
+     * Sets what an identity provider says of a person; an empty value changes nothing. Returns the account. A new
+     * address gets no reset links, because it could outlast the provider of an intruder.
+     */
     public static Account setProfile(Connection connection, String name, Optional<String> displayName,
             Optional<String> email, Audit.Actor actor) throws SQLException {
         Account old = Accounts.lock(connection, name);
         String address = email.or(old::email).orElse(null);
         Optional<String> stored = Sql.first(connection, SET_PROFILE, row -> Optional.ofNullable(row.getString(1)),
                 displayName.orElse(old.displayName()), address, address, old.id(), old.id()).orElseThrow();
+        if (!stored.equals(old.email())) {
+            Sql.run(connection, MARK_EMAIL, old.id());
+        }
         if (old.email().isPresent() && !stored.equals(old.email())) {
             Accounts.deleteLinks(connection, old.id());
             Audit.recordSuccess(connection, actor, "change-email", name);

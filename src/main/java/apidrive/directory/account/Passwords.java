@@ -21,7 +21,6 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.CommonPasswords;
 import apidrive.directory.secret.TokenText;
@@ -168,7 +167,7 @@ public final class Passwords {
             Revocation revocation = new Revocation(connection, account.id(), Optional.of(id));
             if (ending == Ending.EVERYTHING) {
                 revocation.endEverything(false);
-                suspendAppointees(connection, account, Optional.empty());
+                suspendAppointees(connection, account, Optional.empty(), client);
             } else {
                 revocation.endSignIns();
             }
@@ -178,10 +177,10 @@ public final class Passwords {
     }
 
     /** The reset of a former administrator suspends none, because no administrator might be left to review them. */
-    private static void suspendAppointees(Connection connection, Account account, Optional<UUID> issuer)
+    private static void suspendAppointees(Connection connection, Account account, Optional<UUID> issuer, String client)
             throws SQLException {
         if (account.isAdministrator()) {
-            Suspension.ofAppointees(connection, account.id(), issuer);
+            Exposures.endWithAppointees(connection, account, issuer, Audit.Actor.of(account, client));
         }
     }
 
@@ -218,7 +217,7 @@ public final class Passwords {
                     throw MALFORMED.because("a group has no password");
                 }
                 Audit.recordSuccess(connection, actor, "lock-out", account.name());
-                Suspension.ofAppointees(connection, account.id(), Origins.lockAccount(connection, actor));
+                Exposures.endWithAppointees(connection, account, Origins.lockAccount(connection, actor), actor);
                 return Optional.empty();
             }
             if (!locksOut) {
@@ -231,7 +230,7 @@ public final class Passwords {
                 Audit.recordSuccess(connection, actor, "lock-out", account.name());
                 new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
                 SecondFactors.delete(connection, account.id());
-                Suspension.ofAppointees(connection, account.id(), creator);  // also if an intruder has demoted it
+                Exposures.endWithAppointees(connection, account, creator, actor);  // also if it has been demoted
             }
             Accounts.deleteLinks(connection, account.id());
             if (locksOut && LdapAccounts.includes(connection, account.id())) {
@@ -306,7 +305,7 @@ public final class Passwords {
             } else {
                 revocation.endEverything(link.isMailed());
             }
-            suspendAppointees(connection, account, issuer);
+            suspendAppointees(connection, account, issuer, device.client());
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });

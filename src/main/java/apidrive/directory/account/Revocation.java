@@ -13,7 +13,7 @@ import apidrive.directory.right.Subjects;
  * Ends the access that an intruder may have to an account. The transaction must have locked the account.
  *
  * @param password id of a new password, which stays with its sessions
- * @param provider kind of the identity provider whose link stays
+ * @param provider kind of the identity provider through which the owner resets the account; its link stays
  */
 record Revocation(Connection connection, UUID account, Optional<UUID> password, Optional<String> provider) {
     private static final String DELETE_ALL =
@@ -31,10 +31,19 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
              WHERE account = ? AND (EXISTS (SELECT FROM directory.credential WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.session WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.origin WHERE account = account.account))""";
-    /** An intruder who was an administrator may have linked the account to another person of an identity provider. */
+    /**
+     * An intruder who was an administrator may have linked the account to another person of an identity provider. The
+     * owner removes only a link that the account could have made, and so cannot escape a provider that disables it.
+     */
     private static final String UNLINK = """
             UPDATE directory.provider_link SET account = NULL, signed_in_at = NULL
-             WHERE account = ? AND linked_by IS NOT NULL AND kind IS DISTINCT FROM ?""";
+             WHERE account = ? AND linked_by IS NOT NULL AND COALESCE(kind <> ?, true) AND (? OR kind IN (
+                   SELECT kind FROM directory.provider, directory.account AS me
+                    WHERE me.account = provider_link.account AND me.name = ANY (provider.sponsors)))""";
+    /** An address stays while a linked person has it. */
+    private static final String REMOVE_PROVIDER_EMAIL = """
+            UPDATE directory.account SET email = NULL WHERE account = ? AND email = provider_email AND NOT EXISTS (
+                SELECT FROM directory.provider_link WHERE account = account.account AND email = account.email)""";
     /** The URL of a resumable upload works without a credential. */
     private static final String END_UPLOADS = """
             UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
@@ -56,6 +65,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
      */
     void endEverything(boolean isAddressProven) throws SQLException {
         endCredentials();
+        Sql.run(connection, REMOVE_PROVIDER_EMAIL, account);
         Suspension.ofAccount(connection, account, isAddressProven);
     }
 
@@ -64,7 +74,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
         Sql.run(connection, SET_RESET, account);
         endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
         Sql.run(connection, DELETE_ALL, account, password.orElse(null));
-        Sql.run(connection, UNLINK, account, provider.orElse(null));
+        Sql.run(connection, UNLINK, account, provider.orElse(null), provider.isEmpty());
         endUploads(connection, account);
     }
 

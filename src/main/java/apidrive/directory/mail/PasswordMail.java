@@ -61,7 +61,7 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
                 NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link"));
         throttle.count("reset from", client);
         throttle.count("reset to", email);
-        boolean isQueued = sender.offer(() -> accounts.findByEmail(email)
+        boolean isQueued = sender.offer(() -> accounts.findByResetEmail(email)
                 .filter(account -> account.hasPassword() && !account.isDisabled())
                 .flatMap(account -> reset(account, client, postscript)));
         if (!isQueued) {

@@ -19,7 +19,7 @@ public enum OriginKind {
     WEBHOOK(true),
     /** The lifecycle rules of a bucket, which delete files. */
     LIFECYCLE(true),
-    /** An identity provider, with its links and the mapping of its groups. */
+    /** An identity provider, with its links and groups. It is only shown when its administrator leaves. */
     PROVIDER(true),
     /** The default retentions of a space's buckets. Suspending one would leave new backups without a lock. */
     OBJECT_LOCK(false),
@@ -28,7 +28,7 @@ public enum OriginKind {
     ACCOUNT(false),
     /** The rights of an administrator, given to an account. Only {@link Suspension#ofAppointees} suspends them. */
     ADMINISTRATOR(false),
-    /** A membership in a group that an administrator has set. */
+    /** A membership in a group that an administrator or an identity provider has set. */
     MEMBER(false),
     /** A role that a manager has given. Like a share of the whole space, it could let an intruder back in. */
     ROLE(true),

@@ -85,9 +85,9 @@ public final class Origins {
                                           credential_name)
             VALUES ('email', ?, ?, ?, ?::cidr, false, 'new-account', '')""";
     private static final String INHERIT = """
-            INSERT INTO directory.origin (kind, target, account, actor, client, needs_review, credential,
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name)
-            SELECT ?, ?, account, actor, client, false, credential, credential_kind, credential_name
+            SELECT ?, ?, ?::integer, account, actor, client, false, credential, credential_kind, credential_name
               FROM directory.origin WHERE provider = ?""";
 
     /** Identifies a thing. {@code space} is the number of the space that it belongs to. */
@@ -170,7 +170,7 @@ public final class Origins {
     /** Records what an identity provider has done to an account as the act of its last change. */
     public static void inherit(Connection connection, Target target, UUID provider) throws SQLException {
         delete(connection, target);
-        Sql.run(connection, INHERIT, target.kind().text(), target.id(), provider);
+        Sql.run(connection, INHERIT, target.kind().text(), target.id(), target.space().orElse(null), provider);
     }
 
     /**

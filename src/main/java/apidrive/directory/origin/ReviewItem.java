@@ -27,13 +27,14 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
             SELECT number, origin.kind, target, space.name AS space_name, actor, credential_kind, credential_name,
                    host(client) AS address, origin.created_at,
                    origin.kind = 'administrator' AND NOT person.is_administrator AS is_demoted,
+                   provider.is_suspended IS FALSE AS is_working_provider,
                    COALESCE(store.name, application.name, token.name, provider.name,
                             person.name COLLATE "default", rules.folder COLLATE "default") AS name,
                    (saved || jsonb_strip_nulls(jsonb_build_object(
                        'Kind', COALESCE(store.kind, CASE WHEN token.account IS NOT NULL THEN 'password-link'
                                                          WHEN NOT token.administers THEN 'writer' ELSE token.kind END),
-                       'Url', left(COALESCE(store.settings ->> 'Url', webhook.url), 300), 'Path', webhook.path,
-                       'Bucket', store.settings ->> 'Bucket',
+                       'Url', left(COALESCE(store.settings ->> 'Url', webhook.url, provider.settings ->> 'Url'), 300),
+                       'Path', webhook.path, 'Bucket', store.settings ->> 'Bucket',
                        'Issuer', provider.issuer, 'RedirectUris', application.redirect_uris,
                        'RuleCount', rules.count, 'Rules', rules.first,
                        'Buckets', (SELECT jsonb_agg(bucket) FROM (
@@ -81,6 +82,6 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
                 row.getObject("target", UUID.class), Optional.ofNullable(row.getString("name")),
                 Optional.ofNullable(row.getString("space_name")),
                 Format.JSON.readDocument(row.getString("details").getBytes(UTF_8)), creation,
-                kind.isSuspendable() || row.getBoolean("is_demoted"));
+                kind.isSuspendable() && !row.getBoolean("is_working_provider") || row.getBoolean("is_demoted"));
     }
 }

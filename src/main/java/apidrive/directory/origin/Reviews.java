@@ -6,6 +6,7 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ import apidrive.directory.account.AccountKeys;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Exposures;
 import apidrive.directory.account.Members;
 import apidrive.directory.share.Shares;
 
@@ -50,6 +52,9 @@ public final class Reviews {
     private static final String PEOPLE = "SELECT person FROM directory.origin WHERE number = ANY (?)";
     private static final String SHARES =
             "SELECT share FROM directory.origin WHERE number = ANY (?) AND kind = 'share'";
+    private static final String PROVIDERS = """
+            SELECT number, id, is_suspended FROM directory.origin JOIN directory.provider ON id = origin.provider
+             WHERE number = ANY (?)""";
     private static final String DELETE = "DELETE FROM directory.origin WHERE number = ANY (?)";
 
     private final Database database;
@@ -116,7 +121,12 @@ public final class Reviews {
             if (numbers.isPresent() && rows.stream().anyMatch(row -> row.kind() == OriginKind.OBJECT_LOCK)) {
                 throw MALFORMED.because("set the default retention of each bucket with an S3 client, then keep it");
             }
-            List<Effects.Row> suspended = rows.stream().filter(row -> row.kind().isSuspendable()).toList();
+            Set<Long> working = prepareProviders(connection, rows, actor);
+            if (numbers.isPresent() && !working.isEmpty()) {
+                throw MALFORMED.because("people sign in through this provider; remove it in the settings");
+            }
+            List<Effects.Row> suspended = rows.stream()
+                    .filter(row -> row.kind().isSuspendable() && !working.contains(row.number())).toList();
             Effects.REMOVE.apply(connection, suspended);
             Sql.run(connection, DELETE, array(connection, suspended));
             audit(connection, actor, "remove", suspended);
@@ -126,6 +136,20 @@ public final class Reviews {
                 .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
                         .filter(item -> numbers.isPresent() || item.isSuspended())
                         .ifPresent(item -> undo(item, actor)));
+    }
+
+    /** Ends the access that came through the suspended providers. Returns the numbers of the others, which stay. */
+    private static Set<Long> prepareProviders(Connection connection, List<Effects.Row> rows, Audit.Actor actor)
+            throws SQLException {
+        Set<Long> working = new HashSet<>();
+        Sql.each(connection, PROVIDERS, row -> {
+            if (row.getBoolean(3)) {
+                Exposures.endOfServer(connection, row.getObject(2, UUID.class), actor);
+            } else {
+                working.add(row.getLong(1));
+            }
+        }, array(connection, rows));
+        return working;
     }
 
     /** Removes a thing that has no {@link Effects#REMOVE effect}. Each of these changes also deletes the origin. */

@@ -108,9 +108,9 @@ public final class Suspension {
     private static final String END_PROVIDER_SESSIONS = """
             DELETE FROM directory.session WHERE provider IN (SELECT kind FROM directory.provider WHERE is_suspended)
                AND account IS DISTINCT FROM ?::uuid""";
-    /** A company must not lose its sign-in because an administrator leaves. The provider keeps its sponsors. */
+    /** A company must not lose its sign-in because an administrator leaves. It is shown, and keeps its sponsors. */
     private static final String RELEASE_PROVIDERS = """
-            UPDATE directory.origin SET account = NULL FROM directory.account AS me
+            UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
              WHERE me.account = origin.account AND me.account = ? AND kind = 'provider' AND NOT
             """ + Origins.MANAGES;
     private static final String HAND_OVER = """

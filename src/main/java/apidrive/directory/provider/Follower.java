@@ -1,13 +1,13 @@
 package apidrive.directory.provider;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static java.util.stream.Collectors.toSet;
 
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,8 +54,12 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     private static final String COUNT_GROUPS = "SELECT count(*) FROM directory.provider_group WHERE kind = ?";
     private static final String MAP = "INSERT INTO directory.provider_group (kind, name, group_id) VALUES (?, ?, ?)";
     private static final String MAPPED = """
-            SELECT account, account.name FROM directory.provider_group JOIN directory.account ON account = group_id
-             WHERE kind = ? AND provider_group.name = ANY (?) ORDER BY 2""";
+            SELECT DISTINCT team.account, team.name, space, member IS NOT NULL, EXISTS (
+                       SELECT FROM directory.provider_link WHERE account = me.id AND team.account = ANY (memberships))
+              FROM (SELECT ?::uuid) AS me (id) CROSS JOIN directory.provider_group AS mapped
+              JOIN directory.account AS team ON team.account = mapped.group_id JOIN directory.space USING (account)
+              LEFT JOIN directory.membership ON (member, membership.group_id) = (me.id, team.account)
+             WHERE mapped.kind = ? AND mapped.name = ANY (?) ORDER BY 2""";
     /** A membership stays while the other provider gives it too. */
     private static final String LOST = """
             SELECT name FROM directory.account AS team WHERE account = ANY (?) AND account <> ALL (?) AND NOT EXISTS (
@@ -70,6 +74,10 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
             UPDATE directory.account
                SET sponsors = ARRAY(SELECT DISTINCT unnest(account.sponsors || provider.sponsors))
               FROM directory.provider WHERE account = ? AND id = ? AND NOT account.sponsors @> provider.sponsors""";
+
+    /** A group that the provider lists for an account. It {@code isGiven} if either provider has added the member. */
+    private record Mapped(UUID id, String name, int space, boolean isMember, boolean isGiven) {
+    }
 
     /** {@code client} is the address of the person who signs in; null for a job. */
     static Follower of(Connection connection, ProviderRow provider, String client) {
@@ -156,21 +164,24 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         return Accounts.create(connection, new Accounts.Draft(name, label, true, false, Optional.empty()), actor);
     }
 
+    /** Returns the groups that the provider has given; a membership that was made by hand is none of them. */
     private Set<UUID> followGroups(Account account, Set<String> groups, Link.Given given, Set<UUID> skipped)
             throws SQLException {
-        Map<UUID, String> mapped = new LinkedHashMap<>();
-        Sql.each(connection, MAPPED, row -> mapped.put(row.getObject(1, UUID.class), row.getString(2)), kind(),
+        List<Mapped> mapped = Sql.rows(connection, MAPPED, row -> new Mapped(row.getObject(1, UUID.class),
+                row.getString(2), row.getInt(3), row.getBoolean(4), row.getBoolean(5)), account.id(), kind(),
                 array("text", groups));
         for (String lost : Sql.rows(connection, LOST, row -> row.getString(1), array("uuid", given.groups()),
-                array("uuid", mapped.keySet()), account.id(), kind())) {
+                Sql.array(connection, "uuid", mapped, Mapped::id), account.id(), kind())) {
             Members.set(connection, lost, account.name(), Optional.empty(), actor);
         }
-        for (Map.Entry<UUID, String> group : mapped.entrySet()) {
-            if (!skipped.contains(group.getKey())) {
-                Members.add(connection, group.getValue(), account.name(), actor);
+        for (Mapped group : mapped) {
+            if (!group.isMember() && !skipped.contains(group.id())) {
+                Members.add(connection, group.name(), account.name(), actor);
+                Origins.inherit(connection, new Origins.Target(OriginKind.MEMBER, account.id(),
+                        Optional.of(group.space())), provider.id());
             }
         }
-        return mapped.keySet();
+        return mapped.stream().filter(group -> group.isGiven() || !group.isMember()).map(Mapped::id).collect(toSet());
     }
 
     /** Returns whether the account has its rights from the provider. The last administrator of a drive stays one. */
@@ -179,11 +190,11 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
             if (!account.isAdministrator() && !provider.isSuspended()) {
                 Accounts.setAdministrator(connection, account.name(), true, actor);
                 Origins.inherit(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), provider.id());
+                return true;
             }
-            return true;
+            return given.isAdministrator() || isAppointedByOther(account);
         }
-        if (!given.isAdministrator() || !account.isAdministrator()
-                || Sql.first(connection, APPOINTED_BY_OTHER, row -> true, account.id(), kind()).isPresent()) {
+        if (!given.isAdministrator() || !account.isAdministrator() || isAppointedByOther(account)) {
             return false;
         }
         if (Sql.first(connection, OTHER_ADMINISTRATOR, row -> true, account.id()).isEmpty()) {
@@ -191,6 +202,10 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         }
         Accounts.setAdministrator(connection, account.name(), false, actor);
         return false;
+    }
+
+    private boolean isAppointedByOther(Account account) throws SQLException {
+        return Sql.first(connection, APPOINTED_BY_OTHER, row -> true, account.id(), kind()).isPresent();
     }
 
     private String kind() {

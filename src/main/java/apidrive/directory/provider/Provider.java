@@ -6,6 +6,8 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Account;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 
 /**
  * The settings of an identity provider. The constructor throws MALFORMED.
@@ -25,6 +27,13 @@ public record Provider(ProviderKind kind, String name, String issuer, Document s
         if (!Person.isText(issuer, MAX_ISSUER)) {
             throw MALFORMED.because("an issuer has 1 to " + MAX_ISSUER + " characters");
         }
+    }
+
+    /** Identifies the server that vouches for people. Links outlast a change of it, unless the issuer changes too. */
+    String server() {
+        Hasher hash = Hashing.sha256().newHasher().putUnencodedChars(issuer);
+        kind.serverMembers.forEach(member -> hash.putChar('\0').putUnencodedChars(settings.text(member).orElse("")));
+        return hash.hash().toString();
     }
 
     /** Omits the secret, so that it is never logged. */

@@ -10,17 +10,26 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.right.Subjects;
 
 /** Turns the people whom a provider has authenticated into accounts. Thread-safe. */
 public final class ProviderAccounts {
     private static final String IS_CLAIMED = "SELECT FROM directory.account WHERE NOT is_group LIMIT 1";
     /** An account that belongs to another person of this provider is no reason to wait. */
     private static final String NAMESAKE = """
-            SELECT name FROM directory.account WHERE NOT is_group AND (name = ? OR email = ?) AND NOT EXISTS (
-                SELECT FROM directory.provider_link WHERE account = account.account AND kind = ? AND issuer = ?)
-             ORDER BY email = ? DESC NULLS LAST""";
+            SELECT name FROM directory.account, (SELECT ?::text) AS given (wanted)
+             WHERE NOT is_group AND (name = wanted OR email = ?) AND NOT EXISTS (
+                   SELECT FROM directory.provider_link WHERE account = account.account AND kind = ? AND issuer = ?)
+            """;
+    /** An address that the owner has entered is not verified, so any account could claim that of a colleague. */
+    private static final String LIKELY_OWN = NAMESAKE + """
+            AND (name = wanted OR NOT EXISTS (
+                 SELECT FROM directory.origin
+                  WHERE kind = 'email' AND person = account.account AND actor IN (account.name, '%s')))
+            ORDER BY name = wanted DESC""".formatted(Subjects.EVERYBODY);
     private static final String SET_SIGNED_IN =
             "UPDATE directory.provider_link SET signed_in_at = now() WHERE kind = ? AND account = ?";
     private static final String IS_LINKED = """
@@ -51,7 +60,7 @@ public final class ProviderAccounts {
                     + "' can use this drive; ask an administrator");
         }
         Account account = database.inTransaction(connection -> admit(connection,
-                ProviderRow.lockActive(connection, provider.kind(), person.issuer()), person, client))
+                ProviderRow.lockActive(connection, provider, person), person, client))
                 .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already; ask an "
                         + "administrator to link it to " + provider.name() + ", then sign in again"));
         if (account.isDisabled()) {
@@ -65,13 +74,14 @@ public final class ProviderAccounts {
         Follower follower = Follower.of(connection, provider, client);
         Link link = follower.store(person);
         if (link.account().isEmpty()
-                && (link.linkedBy().isPresent() || namesake(connection, provider.kind(), person).isPresent())) {
+                && (link.linkedBy().isPresent() || find(connection, NAMESAKE, link).isPresent())) {
             Audit.add(connection, follower.actor(), "sign-in", person.name(), "waits for a link");
             return Optional.empty();
         }
         Account account = follower.follow(link.account().isPresent() ? link : follower.createAccount(person));
         if (!account.isDisabled()) {
             Sql.run(connection, SET_SIGNED_IN, provider.kind().text(), account.id());
+            Exposures.recordSignIn(connection, account.id(), provider.id());
             Pauses.restart(connection, account.id());
         }
         return Optional.of(account);
@@ -96,7 +106,7 @@ public final class ProviderAccounts {
      */
     public void update(Provider provider, Person person) {
         database.run(connection -> {
-            ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), person.issuer());
+            ProviderRow row = ProviderRow.lockActive(connection, provider, person);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
                 Follower follower = Follower.of(connection, row, null);
                 follower.follow(follower.store(person));
@@ -104,10 +114,13 @@ public final class ProviderAccounts {
         });
     }
 
-    /** Returns an account without a link that has the address or the name of a person. */
-    static Optional<String> namesake(Connection connection, ProviderKind kind, Person person) throws SQLException {
-        String email = person.email().orElse(null);
-        return Sql.first(connection, NAMESAKE, row -> row.getString(1), Names.ofPerson(person), email, kind.text(),
-                person.issuer(), email);
+    static Optional<String> suggestAccount(Connection connection, Link link) throws SQLException {
+        return find(connection, LIKELY_OWN, link);
+    }
+
+    private static Optional<String> find(Connection connection, String sql, Link link) throws SQLException {
+        Person person = link.person();
+        return Sql.first(connection, sql, row -> row.getString(1), Names.ofPerson(person), person.email().orElse(null),
+                link.kind().text(), person.issuer());
     }
 }

@@ -64,6 +64,9 @@ public final class ProviderGroups {
         if (!Person.isText(name, Person.MAX_TEXT)) {
             throw MALFORMED.because("the name of a provider's group has 1 to " + Person.MAX_TEXT + " characters");
         }
+        if (group.isPresent() && !Person.isText(group.get(), Person.MAX_TEXT)) {
+            throw MALFORMED.because("this is not the name of a group");
+        }
         database.run(connection -> {
             ProviderRow provider = ProviderRow.lock(connection, kind, actor);
             provider.recordChange(connection, actor, "map-group", name + " to " + group.orElse("no group"));

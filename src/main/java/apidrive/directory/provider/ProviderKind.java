@@ -2,13 +2,21 @@ package apidrive.directory.provider;
 
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The protocol of an identity provider. A drive has at most one provider of each kind. */
 public enum ProviderKind {
-    OIDC,
-    LDAP;
+    OIDC("ClientId"),
+    LDAP("Url", "CaCertificate");
+
+    /** The members of the settings that decide, with the issuer, which server vouches for a person. */
+    final List<String> serverMembers;
+
+    ProviderKind(String... serverMembers) {
+        this.serverMembers = List.of(serverMembers);
+    }
 
     /** Reads {@link #text}. Throws NOT_FOUND. */
     public static ProviderKind parse(String text) {

@@ -19,6 +19,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.LdapAccounts;
 import apidrive.directory.origin.OriginKind;
@@ -32,6 +33,10 @@ public final class ProviderLinks {
             "DELETE FROM directory.provider_link WHERE kind = ? AND account = ? AND issuer <> ?";
     private static final String DELETE =
             "DELETE FROM directory.provider_link WHERE kind = ? AND issuer = ? AND subject = ?";
+    /** Otherwise a token from before the link would get the rights of the person. */
+    private static final String LIMIT_TOKENS = """
+            UPDATE directory.credential SET administers = false
+             WHERE account = ? AND administers AND kind <> 'password'""";
     private static final String END_SESSIONS = "DELETE FROM directory.session WHERE provider = ? AND account = ?";
 
     private final Database database;
@@ -59,9 +64,12 @@ public final class ProviderLinks {
         return database.autocommit(connection -> Link.find(connection, kind, subject));
     }
 
-    /** Returns the account for which a person probably waits: one without a link that has the address or the name. */
+    /**
+     * Returns the account for which a person probably waits: one without a link that has the name, or else the
+     * address. An address that the owner of the account has entered does not count.
+     */
     public Optional<String> suggestAccount(Link link) {
-        return database.autocommit(connection -> ProviderAccounts.namesake(connection, link.kind(), link.person()));
+        return database.autocommit(connection -> ProviderAccounts.suggestAccount(connection, link));
     }
 
     /** Lets a person whom an administrator has looked up wait for a link. Throws FORBIDDEN if it is suspended. */
@@ -73,7 +81,8 @@ public final class ProviderLinks {
     /**
      * Links a waiting person to an existing account, or to a new one if {@code name} is empty. The existing account
      * loses its password, so that the provider decides from now on; with OpenID Connect, that of the actor keeps it.
-     * Throws NOT_FOUND, MALFORMED, and NAME_TAKEN if the person or the account has a link.
+     * The tokens of an ordinary account never administer. Throws NOT_FOUND, MALFORMED, and NAME_TAKEN if the person
+     * or the account has a link.
      */
     public void link(ProviderKind kind, String subject, Optional<String> name, Audit.Actor actor) {
         database.run(connection -> {
@@ -103,10 +112,14 @@ public final class ProviderLinks {
         }
         Sql.run(connection, DELETE_FORMER, provider.kind().text(), account.id(), provider.issuer());
         if (!actor.account().equals(Optional.of(account.id()))) {
-            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+            Exposures.recordLink(connection, account.id(),
+                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor));
             ExternalSignIn.endOtherSignIns(connection, account.id());
         } else if (provider.kind() == ProviderKind.LDAP) {
             LdapAccounts.removeOwnPassword(connection, actor);
+        }
+        if (!account.isAdministrator()) {
+            Sql.run(connection, LIMIT_TOKENS, account.id());
         }
         return account.id();
     }

@@ -19,7 +19,7 @@ import apidrive.directory.origin.Origins;
  * A provider whose row the transaction has locked. All changes of its settings, links and groups take this lock, so
  * they run one at a time, and none passes a suspension.
  */
-record ProviderRow(UUID id, ProviderKind kind, String issuer, GroupRules groups, boolean isSuspended) {
+record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, GroupRules groups, boolean isSuspended) {
     private static final String LOCK = "SELECT * FROM directory.provider WHERE kind = ? FOR NO KEY UPDATE";
     private static final String ADD_SPONSOR = """
             UPDATE directory.provider
@@ -34,7 +34,8 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, GroupRules groups,
 
     static Optional<ProviderRow> find(Connection connection, ProviderKind kind) throws SQLException {
         return Sql.first(connection, LOCK, row -> new ProviderRow(row.getObject("id", UUID.class), kind,
-                row.getString("issuer"), groups(row), row.getBoolean("is_suspended")), kind.text());
+                row.getString("issuer"), row.getString("server"), groups(row), row.getBoolean("is_suspended")),
+                kind.text());
     }
 
     /** Locks a provider for an administrator's change, after the account as a reset does. Throws NOT_FOUND. */
@@ -46,7 +47,17 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, GroupRules groups,
     /** Locks the provider that has named a person. Throws FORBIDDEN if it is gone, replaced or suspended by now. */
     static ProviderRow lockActive(Connection connection, ProviderKind kind, String issuer) throws SQLException {
         return find(connection, kind).filter(row -> !row.isSuspended && row.issuer.equals(issuer))
-                .orElseThrow(() -> FORBIDDEN.because("single sign-on has just been changed or turned off"));
+                .orElseThrow(ProviderRow::changed);
+    }
+
+    /** Locks a provider whose server has just answered. Throws FORBIDDEN if it is suspended, or has another by now. */
+    static ProviderRow lockActive(Connection connection, Provider asked, Person person) throws SQLException {
+        return Optional.of(lockActive(connection, asked.kind(), person.issuer()))
+                .filter(row -> row.server.equals(asked.server())).orElseThrow(ProviderRow::changed);
+    }
+
+    private static RuntimeException changed() {
+        return FORBIDDEN.because("single sign-on has just been changed or turned off");
     }
 
     static GroupRules groups(ResultSet row) throws SQLException {

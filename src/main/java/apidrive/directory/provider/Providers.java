@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Exposures;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
 
@@ -20,14 +22,19 @@ public final class Providers {
     private static final String FIND_ACTIVE = FIND + " AND NOT is_suspended";
     private static final String SAVE = """
             INSERT INTO directory.provider (kind, name, issuer, settings, secret, required_group, administrator_group,
-                                            creates_groups, group_prefix)
-            VALUES (?, ?, ?, ?::jsonb, ?, ?, ?, ?, ?)
+                                            creates_groups, group_prefix, server)
+            VALUES (?, ?, ?, ?::jsonb, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT (kind) DO UPDATE
                SET name = excluded.name, issuer = excluded.issuer, settings = excluded.settings,
                    secret = excluded.secret, required_group = excluded.required_group,
                    administrator_group = excluded.administrator_group, creates_groups = excluded.creates_groups,
-                   group_prefix = excluded.group_prefix, is_suspended = false,
+                   group_prefix = excluded.group_prefix, server = excluded.server, is_suspended = false,
                    is_only_way_in = provider.is_only_way_in AND NOT provider.is_suspended""";
+    private static final String SET_SERVER_SPONSORS = """
+            UPDATE directory.provider
+               SET server_sponsors = ARRAY(SELECT unnest(sponsor.sponsors || sponsor.name)
+                                             FROM directory.account AS sponsor WHERE account = ?::uuid)
+             WHERE id = ?""";
     private static final String DELETE = "DELETE FROM directory.provider WHERE kind = ?";
 
     private final Database database;
@@ -55,7 +62,7 @@ public final class Providers {
     public void save(Provider provider, Audit.Actor actor) {
         GroupRules groups = provider.groups();
         database.run(connection -> {
-            Origins.lockAccount(connection, actor);
+            Optional<UUID> sponsor = Origins.lockAccount(connection, actor);
             Optional<ProviderRow> old = ProviderRow.find(connection, provider.kind());
             if (old.isPresent() && !old.get().issuer().equals(provider.issuer())) {
                 old.get().requireOtherWayFor(connection, actor, "another issuer");
@@ -63,10 +70,14 @@ public final class Providers {
             if (old.isPresent() && !old.get().groups().required().equals(groups.required())) {
                 old.get().requireOtherWaysOpen(connection, "another required group");
             }
+            if (old.isPresent() && !old.get().server().equals(provider.server())) {
+                Exposures.endOfServer(connection, old.get().id(), actor);
+                Sql.run(connection, SET_SERVER_SPONSORS, sponsor.orElse(null), old.get().id());
+            }
             Sql.run(connection, SAVE, provider.kind().text(), provider.name(), provider.issuer(),
                     json(provider.settings()), provider.secret().map(masterKey::encrypt).orElse(null),
                     groups.required().orElse(null), groups.administrators().orElse(null), groups.createsGroups(),
-                    groups.prefix());
+                    groups.prefix(), provider.server());
             ProviderRow.lock(connection, provider.kind(), actor).recordChange(connection, actor, "set-provider",
                     provider.issuer() + " " + json(groups.addTo(new Document())) + " " + json(provider.settings()));
         });
@@ -81,6 +92,7 @@ public final class Providers {
             ProviderRow row = ProviderRow.lock(connection, kind, actor);
             row.requireOtherWayFor(connection, actor, "removing the provider");
             Audit.recordSuccess(connection, actor, "delete-provider", kind.text() + " " + row.issuer());
+            Exposures.endOfServer(connection, row.id(), actor);
             Sql.run(connection, DELETE, kind.text());
             Pauses.resume(connection);
         });

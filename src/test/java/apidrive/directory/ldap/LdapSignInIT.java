@@ -199,6 +199,25 @@ class LdapSignInIT extends Company {
     }
 
     @Test
+    void the_reset_of_an_administrator_ends_what_came_through_their_address() {
+        TestClient intruder = invite(admin, "olga");
+        admin.ok("PUT", "accounts/olga", "IsAdministrator", true);
+        slapd.person(base, "paul");
+        save();
+        TestClient stranger = TestClient.of(node);
+        TestClient earlier = stranger.basic(appPassword(browser("paul")));
+        intruder.json("PUT", "/api/admin/ldap",
+                slapd.settings(base, "Url", slapd.tlsUrl(), "CaCertificate", slapd.certificate())).ok();
+        TestClient stolen = stranger.basic(appPassword(browser("paul")));
+        intruder.json("PUT", "/api/admin/ldap", slapd.settings(base)).ok();
+
+        admin.ok("POST", "accounts/olga/password-link?lockOut=true");
+
+        earlier.get("/api/drive/account").is(200);
+        stolen.get("/api/drive/account").is(401);
+    }
+
+    @Test
     void a_server_that_hangs_holds_only_twelve_sign_ins() {
         slapd.person(base, "nora");
         save();

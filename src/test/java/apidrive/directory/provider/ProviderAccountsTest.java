@@ -1,8 +1,10 @@
 package apidrive.directory.provider;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.SECOND_FACTOR;
 import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
+import static apidrive.directory.provider.ProviderKind.LDAP;
 import static apidrive.directory.provider.ProviderKind.OIDC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,20 +19,27 @@ import apidrive.common.wire.Document;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.FactorRequirement;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Members;
 import apidrive.directory.account.PasswordSource;
 import apidrive.directory.account.Passwords;
+import apidrive.directory.account.ProviderReset;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.factor.SecondFactors;
+import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.MasterKey;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How accounts and groups follow a provider. Runs without a node. */
 class ProviderAccountsTest {
@@ -196,6 +205,10 @@ class ProviderAccountsTest {
 
         accounts.delete("root", ada);
 
+        Reviews reviews = new Reviews(runner, null);
+        assertThat(reviews.page(ada.account().orElseThrow(), Long.MAX_VALUE))
+                .anyMatch(item -> item.kind() == OriginKind.PROVIDER && !item.isSuspended());
+        reviews.remove(Optional.empty(), ada);
         assertThat(admit("2", "bob").name()).isEqualTo("bob");
         assertThat(accounts.get("ada").isAdministrator()).isTrue();
     }
@@ -232,6 +245,173 @@ class ProviderAccountsTest {
         assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
     }
 
+    @Test
+    void leaves_the_memberships_and_rights_that_were_given_by_hand() {
+        admit("1", "ada");
+        admit("2", "bob", "sales");
+        new Members(runner).add("sales", "ada", root);
+        accounts.update("ada", new Accounts.Update(Optional.empty(), Optional.of(true), Optional.empty()), root);
+
+        admit("1", "ada", "sales", "admins");
+
+        assertThat(admit("1", "ada").isAdministrator()).isTrue();
+        assertThat(groupsOf("ada")).containsExactly("sales");
+    }
+
+    @Test
+    void an_address_from_a_provider_resets_no_password_and_ends_with_the_link() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        links.add(OIDC, person("1", "thief"));
+        links.link(OIDC, "1", Optional.of("victim"), victim);
+        providers.delete(OIDC, victim);
+        assertThat(accounts.findByEmail("thief@example.org")).isPresent();
+        assertThat(accounts.findByResetEmail("thief@example.org")).isEmpty();
+
+        passwords.createLink("victim", true, root);
+
+        assertThat(accounts.get("victim").email()).isEmpty();
+        accounts.setEmail("victim", Optional.of("thief@example.org"), root);
+        assertThat(accounts.findByResetEmail("thief@example.org")).isPresent();
+    }
+
+    @Test
+    void the_session_from_a_reset_is_not_recent_and_lasts_no_longer() {
+        Identity first = people.open(OIDC, admit("1", "ada"), BROWSER).identity();
+        database.execute("UPDATE directory.session SET ends_at = now() + '1 hour' WHERE name = 'ada'");
+        ProviderReset resets = new ProviderReset(runner);
+
+        Sessions.Opened second = resets.endEverything(first, BROWSER);
+
+        assertThat(works(second)).isTrue();
+        assertThatThrownBy(() -> resets.endEverything(second.identity(), BROWSER)).matches(FORBIDDEN::matches);
+        assertThat(database.texts("SELECT name FROM directory.session WHERE ends_at <= now() + '1 hour'"))
+                .containsExactly("ada");
+    }
+
+    @Test
+    void the_owner_cannot_remove_the_link_to_the_other_provider() {
+        Account ada = admit("1", "ada");
+        providers.save(withServer(LDAP, "good"), root);
+        links.add(LDAP, person("7", "ada"));
+        links.link(LDAP, "7", Optional.of("ada"), root);
+
+        new ProviderReset(runner).endEverything(people.open(OIDC, ada, BROWSER).identity(), BROWSER);
+
+        assertThat(links.of(ada.id())).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_reset_ends_the_access_that_came_through_another_server(ProviderKind kind) {
+        Provider good = withServer(kind, "good");
+        Provider evil = withServer(kind, "evil");
+        providers.save(good, root);
+        Sessions.Opened boss = signIn(good, "boss", "admins");
+        String earlier = token(signIn(good, "wanda"));
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        providers.save(evil, victim);
+        Sessions.Opened thief = signIn(evil, "boss", "admins");
+        List<String> stolen = List.of(token(thief), token(signIn(evil, "wanda")));
+        providers.save(good, victim);
+        assertThatThrownBy(() -> signIn(evil, "carl")).as("a late answer").matches(FORBIDDEN::matches);
+        String unrelated = token(signIn(good, "carl"));
+
+        passwords.createLink("victim", true, actor(boss));
+
+        assertThat(stolen).noneMatch(this::works);
+        assertThat(works(thief)).isFalse();
+        assertThat(List.of(earlier, unrelated)).allMatch(this::works);
+        assertThat(works(boss)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keep", "replace", "delete", "remove in the review"})
+    void the_access_through_a_suspended_server_ends_unless_it_is_kept(String decision) {
+        Provider moved = withServer(OIDC, "moved");
+        providers.save(moved, localAdministrator("victim", OPERATOR));
+        String token = token(signIn(moved, "wanda"));
+        passwords.createLink("victim", true, root);
+
+        switch (decision) {
+            case "keep" -> providers.save(moved, root);
+            case "replace" -> providers.save(PROVIDER, root);
+            case "delete" -> providers.delete(OIDC, root);
+            default -> new Reviews(runner, null).remove(Optional.empty(), root);
+        }
+
+        assertThat(works(token)).isEqualTo(decision.equals("keep"));
+    }
+
+    @Test
+    void a_reset_ends_the_access_to_its_issuer_through_a_link() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        signIn(PROVIDER, "boss", "admins");
+        links.unlink(OIDC, "boss", victim);
+        links.add(OIDC, person("thief", "thief", "admins"));
+        links.link(OIDC, "thief", Optional.of("boss"), victim);
+        String stolen = token(signIn(PROVIDER, "thief", "admins"));
+        links.unlink(OIDC, "thief", victim);
+        links.link(OIDC, "boss", Optional.of("boss"), victim);
+
+        passwords.createLink("victim", true, actor(signIn(PROVIDER, "boss", "admins")));
+
+        assertThat(works(stolen)).isFalse();
+    }
+
+    @Test
+    void claiming_the_address_of_a_colleague_gives_no_suggestion_and_no_rights() {
+        Account intern = accounts.create(Accounts.Draft.person("intern", Optional.empty(), Optional.empty()), root);
+        Sessions.Opened session = runner.inTransaction(one -> ExternalSignIn.open(one, intern, "test", BROWSER));
+        String token = token(session);
+        accounts.setEmail("intern", Optional.of("cto@example.org"), actor(session));
+        assertThatThrownBy(() -> admit("1", "cto", "admins")).matches(FORBIDDEN::matches);
+
+        assertThat(links.all(OIDC).map(links::suggestAccount)).containsExactly(Optional.empty());
+        links.link(OIDC, "1", Optional.of("intern"), root);
+
+        assertThat(accounts.get("intern").isAdministrator()).isTrue();
+        assertThat(new Credentials(runner).authenticate(token).orElseThrow().isAdministrator()).isFalse();
+    }
+
+    @Test
+    void the_review_shows_the_members_that_a_deleted_provider_added() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        admit("1", "accomplice", "staff");
+        ProviderGroups groups = new ProviderGroups(runner);
+        assertThatThrownBy(() -> groups.map(OIDC, "staff", Optional.of("\0"), victim)).matches(MALFORMED::matches);
+        groups.map(OIDC, "staff", Optional.of("finance"), victim);
+        providers.delete(OIDC, victim);
+
+        passwords.createLink("victim", true, root);
+
+        assertThat(new Reviews(runner, null).page(victim.account().orElseThrow(), Long.MAX_VALUE))
+                .anyMatch(item -> item.kind() == OriginKind.MEMBER && item.space().equals(Optional.of("finance")));
+    }
+
+    private Sessions.Opened signIn(Provider provider, String name, String... groups) {
+        return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER);
+    }
+
+    private String token(Sessions.Opened session) {
+        Identity owner = session.identity();
+        return new Credentials(runner).create(owner.requireSession(), new Credential.Draft(owner.account(),
+                Credential.Kind.TOKEN, "test", true, Optional.empty()), Audit.Actor.of(accounts.get(owner.name()),
+                CLIENT)).text();
+    }
+
+    private boolean works(String token) {
+        return new Credentials(runner).authenticate(token).isPresent();
+    }
+
+    private boolean works(Sessions.Opened session) {
+        return new Sessions(runner).authenticate(session.secret().text()).isPresent();
+    }
+
+    private static Provider withServer(ProviderKind kind, String server) {
+        return new Provider(kind, "Example", ISSUER, new Document().with(kind == OIDC ? "ClientId" : "Url", server),
+                PROVIDER.secret(), PROVIDER.groups());
+    }
+
     private Audit.Actor localAdministrator(String name, Audit.Actor creator) {
         Account account =
                 accounts.create(new Accounts.Draft(name, Optional.empty(), false, true, Optional.empty()), creator);
@@ -241,7 +421,7 @@ class ProviderAccountsTest {
     private static Audit.Actor actor(Sessions.Opened session) {
         Identity identity = session.identity();
         return new Audit.Actor(identity.name(), CLIENT, identity.account(), identity.session(), Optional.empty(),
-                true);
+                identity.isAdministrator());
     }
 
     private Account admit(String subject, String name, String... groups) {

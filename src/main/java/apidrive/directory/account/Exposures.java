@@ -1,0 +1,102 @@
+package apidrive.directory.account;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Suspension;
+
+/**
+ * The accounts in which an administrator could have signed in without the owner noticing: through a server that the
+ * administrator named for an identity provider, or through a link to another person. The calling method owns the
+ * transaction.
+ *
+ * <p>Only administrators lose their access while the server stays in the settings. Ending that of all accounts was
+ * rejected: after a real move of the server, one forgotten password would disconnect all devices of the company.
+ */
+public final class Exposures {
+    private static final String RECORD_SIGN_IN = """
+            INSERT INTO directory.exposure (account, sponsor, server)
+            SELECT ?, unnest(server_sponsors), server FROM directory.provider WHERE id = ? ON CONFLICT DO NOTHING""";
+    private static final String RECORD_LINK = """
+            INSERT INTO directory.exposure (account, sponsor, server)
+            SELECT ?, unnest(sponsors || name), '' FROM directory.account WHERE account = ?::uuid
+                ON CONFLICT DO NOTHING""";
+    /** A sign-in holds this lock while it records its exposure. */
+    private static final String LOCK_PROVIDERS = "SELECT FROM directory.provider ORDER BY kind FOR NO KEY UPDATE";
+    /** The rows of the actor's own account stay, because the session that is spared could be the intruder's. */
+    private static final String TAKE = """
+            WITH found AS (
+                SELECT exposure.*, name FROM directory.exposure JOIN directory.account USING (account) WHERE %s),
+            deleted AS (
+                DELETE FROM directory.exposure WHERE account IS DISTINCT FROM ?::uuid
+                   AND (account, sponsor, server) IN (SELECT account, sponsor, server FROM found))
+            SELECT name, min(since) FROM found GROUP BY name ORDER BY name""";
+    private static final String TAKE_OF_SPONSOR = TAKE.formatted("""
+            sponsor = ? AND name <> sponsor
+            AND (is_administrator OR server <> '' AND server NOT IN (SELECT server FROM directory.provider))""");
+    private static final String TAKE_OF_SERVER =
+            TAKE.formatted("server IN (SELECT server FROM directory.provider WHERE id = ? AND is_suspended)");
+    private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
+    private static final String END_SESSIONS =
+            "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
+    private static final String END_CREDENTIALS = """
+            DELETE FROM directory.credential WHERE account = ? AND created_at >= ? AND id IS DISTINCT FROM
+                   COALESCE(?::uuid, (SELECT credential FROM directory.session WHERE id = ?::uuid))""";
+
+    private record Exposed(String name, Instant since) {
+        static Exposed of(ResultSet row) throws SQLException {
+            return new Exposed(row.getString(1), Instants.nullable(row, 2).orElseThrow());
+        }
+    }
+
+    private Exposures() {
+    }
+
+    /** Records that an account signs in through a locked provider. Does nothing if that has its first server. */
+    public static void recordSignIn(Connection connection, UUID account, UUID provider) throws SQLException {
+        Sql.run(connection, RECORD_SIGN_IN, account, provider);
+    }
+
+    /** Records that an administrator has linked an account; {@code sponsor} is empty if no account answers for it. */
+    public static void recordLink(Connection connection, UUID account, Optional<UUID> sponsor) throws SQLException {
+        Sql.run(connection, RECORD_LINK, account, sponsor.orElse(null));
+    }
+
+    /**
+     * Ends the access to the accounts that {@code sponsor} has exposed; the session or credential of the actor stays.
+     * Then suspends its administrators and providers, with {@code issuer} as in {@link Suspension#ofAppointees}.
+     */
+    static void endWithAppointees(Connection connection, Account sponsor, Optional<UUID> issuer, Audit.Actor actor)
+            throws SQLException {
+        Sql.rows(connection, LOCK_PROVIDERS, row -> true);
+        end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
+        Suspension.ofAppointees(connection, sponsor.id(), issuer);
+    }
+
+    /**
+     * Ends the access that came through the server of a provider, before that is replaced or removed. Does nothing
+     * unless the provider is suspended. The session of the actor stays.
+     */
+    public static void endOfServer(Connection connection, UUID provider, Audit.Actor actor) throws SQLException {
+        end(connection, TAKE_OF_SERVER, provider, actor);
+    }
+
+    private static void end(Connection connection, String take, Object key, Audit.Actor actor) throws SQLException {
+        UUID session = actor.session().orElse(null);
+        for (Exposed exposed : Sql.rows(connection, take, Exposed::of, key, actor.account().orElse(null))) {
+            UUID account = Accounts.lockForRevocation(connection, exposed.name()).id();
+            Audit.recordSuccess(connection, actor, "end-exposed-access", exposed.name());
+            Sql.run(connection, SET_RESET, account);
+            Sql.run(connection, END_SESSIONS, account, session);
+            Sql.run(connection, END_CREDENTIALS, account, exposed.since(), actor.credential().orElse(null), session);
+            Revocation.endUploads(connection, account);
+            Suspension.ofAccount(connection, account, false);
+        }
+    }
+}
