@@ -93,7 +93,7 @@ class AdminAnswersTest {
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
                 "network/heal", "shares", "storage", "store-problems", "directory",
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi", "changes",
-                "changes.csv")) {
+                "changes.csv", "ldap", "shares/old-links")) {
             done(done, admin.get(path));
         }
         done(done, admin.head("events"));
@@ -146,6 +146,10 @@ class AdminAnswersTest {
         done(done, admin.get("policy"));
         done(done, admin.json("PUT", "policy", "DefaultQuota", null));
         done(done, admin.post("master-key/saved"));
+        done(done, admin.post("shares/old-links/end"));
+        for (String route : List.of("PUT ldap", "POST ldap/test", "POST ldap/people")) {  // no LDAP server runs here
+            done.add(OpenApi.operation(admin.json(route.split(" ")[0], route.split(" ")[1], "Url", "none").is(400)));
+        }
         done(done, admin.get("audit"));
         done(done, admin.delete("session"));
 
