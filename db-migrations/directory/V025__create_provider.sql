@@ -70,7 +70,7 @@ COMMENT ON COLUMN directory.provider_link.issuer IS 'Issuer of the provider at t
 COMMENT ON COLUMN directory.provider_link.subject IS 'Id of the person at the issuer, which never changes';
 COMMENT ON COLUMN directory.provider_link.account IS 'Linked account; null: the person waits for an administrator';
 COMMENT ON COLUMN directory.provider_link.linked_by IS
-    'Administrator who linked or unlinked an existing account; the person then gets no new one by signing in';
+    'Administrator who linked, unlinked or deleted the account; the person then gets no new one by signing in';
 COMMENT ON COLUMN directory.provider_link.name IS 'User name at the provider';
 COMMENT ON COLUMN directory.provider_link.display_name IS 'Full name at the provider';
 COMMENT ON COLUMN directory.provider_link.email IS 'E-mail address at the provider';

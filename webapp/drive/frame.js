@@ -111,7 +111,8 @@ function used({ folder }) {
   }
   const hasQuota = space.Quota !== null;
   return [hasQuota && el('progress', { max: space.Quota, value: space.Used, 'aria-hidden': 'true' }),
-    bytes(space.Used), hasQuota && ` of ${bytes(space.Quota)}`, ' used', space.IsGroup && ` by ${space.Name}`,
+    bytes(space.Used), hasQuota && ` of ${bytes(space.Quota)}`, ' used',
+    space.IsGroup && ` by ${space.DisplayName || space.Name}`,
     space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed')];
 }
 

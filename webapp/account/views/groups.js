@@ -67,7 +67,8 @@ function controls(group, { Name, DisplayName, Role }, session, reload) {
     await dialog.closed.then(reload);
   });
   const remove = () => confirmAction(`Remove ${DisplayName}?`, `${DisplayName} loses access to the group’s files. `
-    + 'The files stay, and the links that they made keep working: end those that they should no longer use.',
+    + 'The files stay, and the links that they made keep working: end those that they should no longer use. '
+    + 'If the group follows your company’s directory, have them removed there too, or they come back.',
   'Remove', () => send('DELETE', url).then(reload));
   return [roleSelect(Role, { 'aria-label': `Role: ${DisplayName}`, change }),
     button('Remove', remove, '', DisplayName)];

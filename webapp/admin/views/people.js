@@ -26,7 +26,7 @@ export const people = {
       class: 'small quiet', type: 'button', 'aria-label': `Edit ${one.Name}`,
       click: () => tools.attempt(() => edit(one, accounts, tools)),
     }, 'Edit') };
-    const lists = el('div', {});
+    const lists = el('div', { class: 'wide-names' });
     const draw = (text) => {
       const matches = (one) => `${one.Name} ${titleOf(one)}`.toLowerCase().includes(text);
       lists.replaceChildren(

@@ -93,7 +93,7 @@ function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, Grou
   return [
     `${DisplayName} is signed out everywhere, and the password ends`
       + `${Credentials > 0 ? `, with ${plural(Credentials, 'device or key', 'devices and keys')}` : ''}.`,
-    Provider && `Remove them at ${Provider} first, or a deleted account is created again at their next sign-in.`,
+    Provider && `They cannot sign in here again, even if ${Provider} still has them.`,
     GroupShares > 0 && `Groups keep ${plural(GroupShares, 'link or share', 'links and shares')} that they made.`,
     IsAdministrator && 'Tokens, invitations and stores that they set up as an administrator wait for your review.',
     Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Keep `

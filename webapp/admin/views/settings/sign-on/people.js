@@ -21,8 +21,9 @@ export function waitingCard(provider, tools) {
   const dismiss = ({ Subject }) =>
     tools.attempt(() => api.post(`providers/${provider.Kind}/unlink`, { Subject }).then(tools.reload));
   return waiting.length > 0 && card(`People of ${provider.Name} without an account`,
-    el('p', { class: 'hint' }, 'A person who was unlinked, or whose name or address an account here has, cannot sign '
-      + 'in until you decide. The others get a new account at their next sign-in.'),
+    el('p', { class: 'hint' }, 'A person whose account was unlinked or deleted, or whose name or address an account '
+      + 'here has, cannot sign in until you decide. The others, and those whom you dismiss, get a new account at '
+      + 'their next sign-in.'),
     table(`People of ${provider.Name} without an account`, [
       personColumn,
       { title: 'Suggested account', cell: ({ Namesake }) => Namesake ?? 'None' },

@@ -63,6 +63,11 @@ public final class Accounts {
              WHERE account = ? AND is_disabled_by_provider""";
     private static final String SET_EMAIL =
             "UPDATE directory.account SET email = ?, provider_email = NULL WHERE account = ?";
+    /** The person then waits for an administrator. Without the row, the next sign-in would create a new account. */
+    private static final String UNLINK = """
+            UPDATE directory.provider_link
+               SET account = NULL, linked_by = ?, memberships = '{}', made_administrator = false, seen_at = now()
+             WHERE account = ?""";
     private static final String DELETE = "DELETE FROM directory.account WHERE account = ?";
     private static final String DELETE_LINKS = "DELETE FROM directory.credential WHERE account = ? AND kind = 'link'";
 
@@ -300,6 +305,7 @@ public final class Accounts {
         Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
         Suspension.ofLostRights(connection, account.id(), actor);  // being disabled, it has lost all spaces
         Shares.deleteAllOf(connection, account.id());
+        Sql.run(connection, UNLINK, actor.name(), account.id());
         Sql.run(connection, DELETE, account.id());
     }
 

@@ -16,7 +16,7 @@ import apidrive.common.sql.Sql;
  *
  * @param person   what the provider last said
  * @param account  name of the account; empty while the person waits for an administrator
- * @param linkedBy the administrator who linked or unlinked an existing account
+ * @param linkedBy the administrator who linked, unlinked or deleted the account
  * @param isPaused whether the account's credentials are refused until its next sign-in
  * @param given    what the person's groups have given to the account. A provider takes away nothing else
  */

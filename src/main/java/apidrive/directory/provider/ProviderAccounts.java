@@ -47,8 +47,8 @@ public final class ProviderAccounts {
      * display name and its address follow the provider, and its credentials resume.
      *
      * <p>Throws FORBIDDEN, with a reason for the person, if the drive is not claimed, the person lacks the required
-     * group, the account is disabled or was unlinked, or an account that is not linked has the person's name or
-     * address. In the last two cases, the person waits in {@link ProviderLinks#all} for an administrator.
+     * group, the account is disabled or was unlinked or deleted, or an account that is not linked has the person's
+     * name or address. In the last cases, the person waits in {@link ProviderLinks#all} for an administrator.
      */
     public Account admit(Provider provider, Person person, String client) {
         if (database.first(IS_CLAIMED, row -> true).isEmpty()) {
@@ -61,8 +61,8 @@ public final class ProviderAccounts {
         }
         Account account = database.inTransaction(connection -> admit(connection,
                 ProviderRow.lockActive(connection, provider, person), person, client))
-                .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already; ask an "
-                        + "administrator to link it to " + provider.name() + ", then sign in again"));
+                .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already, or had one; ask "
+                        + "an administrator to link it to " + provider.name() + ", then sign in again"));
         if (account.isDisabled()) {
             throw FORBIDDEN.because("this account is disabled");
         }

@@ -106,6 +106,17 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void a_deleted_account_comes_back_only_through_an_administrator() {
+        admit("1", "ada", "sales");
+        accounts.delete("ada", root);
+
+        assertThatThrownBy(() -> admit("1", "ada", "sales")).matches(FORBIDDEN::matches);
+
+        links.link(OIDC, "1", Optional.empty(), root);
+        assertThat(groupsOf(admit("1", "ada", "sales").name())).containsExactly("sales");
+    }
+
+    @Test
     void the_subject_identifies_a_person_whose_name_and_address_change() {
         Account first = admit("1", "ada");
 
