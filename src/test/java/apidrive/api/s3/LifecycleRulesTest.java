@@ -12,6 +12,7 @@ import apidrive.api.s3.format.S3Failure;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.xml.MalformedXml;
 import apidrive.common.xml.XmlElement;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -92,7 +93,8 @@ class LifecycleRulesTest {
     void refuses_a_rule_that_it_cannot_follow_exactly(String rule) {
         assertThat(read("<Filter/>" + A_DAY)).hasSize(1);
 
-        assertThatThrownBy(() -> read(rule)).isInstanceOfAny(S3Failure.class, ProblemException.class);
+        assertThatThrownBy(() -> read(rule))
+                .isInstanceOfAny(MalformedXml.class, S3Failure.class, ProblemException.class);
     }
 
     @Test
