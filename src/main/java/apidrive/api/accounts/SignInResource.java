@@ -137,7 +137,7 @@ public final class SignInResource {
     @Path("password-link/check")
     @Consumes(Format.JSON_TYPE)
     public Document checkLink(Document body) {
-        Credential link = passwords.findLink(new Fields(body).required("Token"));
+        Credential link = passwords.links().find(new Fields(body).required("Token"));
         Account account = accounts.get(link.identity().name());
         return new Document().with("Name", account.name()).with("IsInvitation", !account.hasPassword())
                 .with("NeedsCode", account.hasSecondFactor() && link.isMailed())

@@ -9,7 +9,6 @@ import static apidrive.directory.account.PasswordCheck.hash;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +18,9 @@ import java.util.function.Predicate;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
-import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.CommonPasswords;
-import apidrive.directory.secret.TokenText;
 
 /**
  * Signs people in, and sets their passwords. Methods throw LOCKED_OUT after too many wrong passwords, and MALFORMED if
@@ -32,18 +29,11 @@ import apidrive.directory.secret.TokenText;
 public final class Passwords {
     static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
     private static final int MIN_LENGTH = 10;
-    private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
-    private static final Duration RESET_LIFETIME = Duration.ofDays(1);
-    private static final String CREATE_LINK = "create-password-link";  // in the audit log
 
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers)
             VALUES (gen_random_uuid(), ?, 'password', 'password', ?, true) RETURNING id""";
     private static final String MOVE_SESSION = "UPDATE directory.session SET credential = ? WHERE id = ?";
-
-    /** An invitation, or a link that resets a password. */
-    public record Link(TokenText token, Instant endsAt) {
-    }
 
     /** What a new password ends. */
     private enum Ending { OTHER_SESSIONS, ALL_SESSIONS, EVERYTHING }
@@ -52,6 +42,7 @@ public final class Passwords {
     private final LoginThrottle throttle;
     private final PasswordCheck check;
     private final SecondFactors factors;
+    private final PasswordLinks links;
     private final InstantSource clock;
 
     /** {@code source} verifies the passwords that are not stored here. */
@@ -60,6 +51,7 @@ public final class Passwords {
         this.throttle = new LoginThrottle(database, clock);
         this.check = new PasswordCheck(database, throttle, source);
         this.factors = factors;
+        this.links = new PasswordLinks(database, clock);
         this.clock = clock;
     }
 
@@ -184,90 +176,9 @@ public final class Passwords {
         }
     }
 
-    /**
-     * Creates a link that sets the password of an account, and revokes any earlier link. The link also removes the
-     * second factor, which an intruder may have set up. Throws NOT_FOUND.
-     *
-     * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
-     *                 the link is used, and can revoke it by changing the password
-     * @return empty for an account of the LDAP server, which can only be locked out; otherwise that throws FORBIDDEN.
-     *         Also empty for a group, whose lock-out suspends the appointees of the person who had its name
-     */
-    public Optional<Link> createLink(String name, boolean locksOut, Audit.Actor actor) {
-        return createLink(name, locksOut, Optional.empty(), actor);
-    }
-
-    /**
-     * Creates the first link of an account for its e-mail address, and revokes any earlier link. Like a mailed reset
-     * link, it keeps the address and any second factor. Throws MALFORMED if the account has a password or another
-     * address, and NOT_FOUND.
-     */
-    public Link createInvitation(String name, String email, Audit.Actor actor) {
-        return createLink(name, false, Optional.of(email), actor).orElseThrow();
-    }
-
-    private Optional<Link> createLink(String name, boolean locksOut, Optional<String> invited, Audit.Actor actor) {
-        return new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {
-            Account account = Accounts.lockForRevocation(connection, name);
-            if (invited.isPresent() && (account.hasPassword() || !account.email().equals(invited))) {
-                throw MALFORMED.because(account.name() + " has a password already, or another e-mail address");
-            }
-            if (account.isGroup()) {
-                if (!locksOut) {
-                    throw MALFORMED.because("a group has no password");
-                }
-                Audit.recordSuccess(connection, actor, "lock-out", account.name());
-                Exposures.endWithAppointees(connection, account, Origins.lockAccount(connection, actor), actor);
-                return Optional.empty();
-            }
-            if (!locksOut) {
-                LdapAccounts.refuse(connection, account);
-            }
-            Optional<UUID> creator =
-                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
-            Audit.recordSuccess(connection, actor, CREATE_LINK, account.name());
-            if (locksOut) {
-                Audit.recordSuccess(connection, actor, "lock-out", account.name());
-                new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
-                SecondFactors.delete(connection, account.id());
-                Exposures.endWithAppointees(connection, account, creator, actor);  // also if it has been demoted
-            }
-            Accounts.deleteLinks(connection, account.id());
-            if (locksOut && LdapAccounts.includes(connection, account.id())) {
-                return Optional.empty();
-            }
-            Link link = createLink(connection, account, invited.isPresent() ? Credential.MAILED_LINK : account.name());
-            if (!creator.equals(Optional.of(account.id()))) {  // a reset deletes the account's own links anyway
-                Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, link.token().id()), actor);
-            }
-            return Optional.of(link);
-        });
-    }
-
-    /**
-     * Creates a reset link for the account's e-mail address, and revokes any earlier one. The link of an administrator
-     * stays, because any stranger can ask for this one. Throws NOT_FOUND.
-     */
-    public Link createMailedLink(String name, String client) {
-        return database.inTransaction(connection -> {
-            Account account = Accounts.lock(connection, name);
-            Audit.recordSuccess(connection, new Audit.Actor(Subjects.EVERYBODY, client), CREATE_LINK, account.name());
-            Accounts.deleteMailedLinks(connection, account.id());
-            return createLink(connection, account, Credential.MAILED_LINK);
-        });
-    }
-
-    private Link createLink(Connection connection, Account account, String name) throws SQLException {
-        Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
-        return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
-                Credential.Kind.LINK, name, false, Optional.of(end))), end);
-    }
-
-    /** Returns an invitation or reset link without using it up. Throws UNAUTHENTICATED if it has ended. */
-    public Credential findLink(String token) {
-        return new Credentials(database).find(token)
-                .filter(found -> found.kind() == Credential.Kind.LINK && found.identity().account().isPresent())
-                .orElseThrow(Passwords::linkEnded);
+    /** The invitations and reset links, which {@link #useLink} accepts. */
+    public PasswordLinks links() {
+        return links;
     }
 
     /**
@@ -279,8 +190,8 @@ public final class Passwords {
      * @param code of the second factor; a mailed link throws SECOND_FACTOR without it, and changes nothing
      */
     public Sessions.Opened useLink(String token, String password, Optional<String> code, Sessions.Device device) {
-        Credential link = findLink(token);
-        Account owner = new Accounts(database).findByName(link.identity().name()).orElseThrow(Passwords::linkEnded);
+        Credential link = links.find(token);
+        Account owner = new Accounts(database).findByName(link.identity().name()).orElseThrow(PasswordLinks::ended);
         requireStrong(password, owner.name(), owner.displayName());
         boolean needsCode = link.isMailed() && owner.hasSecondFactor();
         if (needsCode) {
@@ -291,7 +202,7 @@ public final class Passwords {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.creator(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
-                throw linkEnded();
+                throw PasswordLinks.ended();
             }
             LdapAccounts.refuse(connection, account);  // before the reset, which can remove the link to LDAP
             if (!link.isMailed()) {
@@ -330,9 +241,5 @@ public final class Passwords {
         if (CommonPasswords.includes(PasswordCheck.normalize(password), known)) {
             throw MALFORMED.because("this password is too common, or too easy to guess; try several unrelated words");
         }
-    }
-
-    private static RuntimeException linkEnded() {
-        return UNAUTHENTICATED.because("this link has been used or has ended; ask an administrator for a new one");
     }
 }

@@ -16,6 +16,7 @@ import apidrive.common.mail.Mailer;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.PasswordLinks;
 import apidrive.directory.account.Passwords;
 
 /**
@@ -28,12 +29,12 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
         URI url) {
 
     /** Returns the address of the page that uses a link. */
-    public String urlOf(Passwords.Link link) {
+    public String urlOf(PasswordLinks.Link link) {
         return url + "/account/#" + link.token().text();
     }
 
     /** Sends an invitation, and waits for the mail server. Returns why it failed, or empty. */
-    public Optional<String> sendInvitation(Account account, String email, Passwords.Link link) {
+    public Optional<String> sendInvitation(Account account, String email, PasswordLinks.Link link) {
         return send(new Mail(email, "You are invited to API Drive",
                 "Hello " + account.displayName() + ",",
                 "An administrator has created an account for you on " + url.getHost() + ", where you can store and "
@@ -55,7 +56,8 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
      *
      * @param postscript returns further paragraphs
      */
-    public void sendReset(String typed, String client, BiFunction<Account, Passwords.Link, List<String>> postscript) {
+    public void sendReset(String typed, String client,
+            BiFunction<Account, PasswordLinks.Link, List<String>> postscript) {
         String email = Account.requireEmail(typed);
         Mailer sender = mailer.orElseThrow(() ->
                 NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link"));
@@ -77,8 +79,8 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
      * Returns the e-mail; empty if the address changed before the link was created. A later change revokes the link.
      */
     private Optional<Mail> reset(Account account, String client,
-            BiFunction<Account, Passwords.Link, List<String>> postscript) {
-        Passwords.Link link = passwords.createMailedLink(account.name(), client);
+            BiFunction<Account, PasswordLinks.Link, List<String>> postscript) {
+        PasswordLinks.Link link = passwords.links().createMailed(account.name(), client);
         List<String> paragraphs = new ArrayList<>(List.of("Open this link to choose a new password for your API Drive "
                 + "account \"" + account.name() + "\". It works once, within a day.", urlOf(link),
                 "If you did not ask for this, ignore this e-mail. Your password stays as it is."));

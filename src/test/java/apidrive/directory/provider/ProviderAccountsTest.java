@@ -197,7 +197,7 @@ class ProviderAccountsTest {
         accounts.delete("helper", victim);
         Sessions.Opened intruder = people.open(OIDC, admit("1", "mallory", "admins"), BROWSER);
 
-        passwords.createLink("victim", true, owner);
+        passwords.links().create("victim", true, owner);
 
         assertThat(providers.findActive(OIDC)).isEmpty();
         assertThat(new Sessions(runner).authenticate(intruder.secret().text())).isEmpty();
@@ -229,7 +229,7 @@ class ProviderAccountsTest {
         Audit.Actor owner = localAdministrator("owner", OPERATOR);
         admit("1", "ada");
         database.execute("UPDATE directory.account SET is_paused = true WHERE name = 'ada'");
-        passwords.createLink("root", true, owner);
+        passwords.links().create("root", true, owner);
 
         new Reviews(runner, null).remove(Optional.empty(), owner);
 
@@ -251,7 +251,7 @@ class ProviderAccountsTest {
         links.add(OIDC, person("1", "ada"));
         links.link(OIDC, "1", Optional.of("ada"), root);
 
-        passwords.createLink("ada", true, root);
+        passwords.links().create("ada", true, root);
 
         assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
     }
@@ -278,7 +278,7 @@ class ProviderAccountsTest {
         assertThat(accounts.findByEmail("thief@example.org")).isPresent();
         assertThat(accounts.findByResetEmail("thief@example.org")).isEmpty();
 
-        passwords.createLink("victim", true, root);
+        passwords.links().create("victim", true, root);
 
         assertThat(accounts.get("victim").email()).isEmpty();
         accounts.setEmail("victim", Optional.of("thief@example.org"), root);
@@ -327,7 +327,7 @@ class ProviderAccountsTest {
         assertThatThrownBy(() -> signIn(evil, "carl")).as("a late answer").matches(FORBIDDEN::matches);
         String unrelated = token(signIn(good, "carl"));
 
-        passwords.createLink("victim", true, actor(boss));
+        passwords.links().create("victim", true, actor(boss));
 
         assertThat(stolen).noneMatch(this::works);
         assertThat(works(thief)).isFalse();
@@ -341,7 +341,7 @@ class ProviderAccountsTest {
         Provider moved = withServer(OIDC, "moved");
         providers.save(moved, localAdministrator("victim", OPERATOR));
         String token = token(signIn(moved, "wanda"));
-        passwords.createLink("victim", true, root);
+        passwords.links().create("victim", true, root);
 
         switch (decision) {
             case "keep" -> providers.save(moved, root);
@@ -364,7 +364,7 @@ class ProviderAccountsTest {
         links.unlink(OIDC, "thief", victim);
         links.link(OIDC, "boss", Optional.of("boss"), victim);
 
-        passwords.createLink("victim", true, actor(signIn(PROVIDER, "boss", "admins")));
+        passwords.links().create("victim", true, actor(signIn(PROVIDER, "boss", "admins")));
 
         assertThat(works(stolen)).isFalse();
     }
@@ -393,7 +393,7 @@ class ProviderAccountsTest {
         groups.map(OIDC, "staff", Optional.of("finance"), victim);
         providers.delete(OIDC, victim);
 
-        passwords.createLink("victim", true, root);
+        passwords.links().create("victim", true, root);
 
         assertThat(new Reviews(runner, null).page(victim.account().orElseThrow(), Long.MAX_VALUE))
                 .anyMatch(item -> item.kind() == OriginKind.MEMBER && item.space().equals(Optional.of("finance")));

@@ -15,6 +15,7 @@ import apidrive.directory.account.AccountFacts;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Members;
+import apidrive.directory.account.PasswordLinks;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.right.GroupRole;
@@ -117,7 +118,7 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
             @Context HttpServletRequest request) {
-        return passwords.createLink(name, locksOut, AccessFilter.actor(request)).map(link -> describe(name, link))
+        return passwords.links().create(name, locksOut, AccessFilter.actor(request)).map(link -> describe(name, link))
                 .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null));
     }
 
@@ -168,13 +169,13 @@ public final class AccountAdminResource {
     }
 
     private Document invite(String name, String email, boolean sendsMail, Audit.Actor actor) {
-        Passwords.Link link = passwords.createInvitation(name, email, actor);
+        PasswordLinks.Link link = passwords.links().createInvitation(name, email, actor);
         Optional<String> failure = sendsMail ? mail.sendInvitation(accounts.get(name), email, link) : Optional.empty();
         return describe(name, link).with("SentTo", sendsMail && failure.isEmpty() ? email : null)
                 .with("MailFailure", failure.orElse(null));
     }
 
-    private Document describe(String name, Passwords.Link link) {
+    private Document describe(String name, PasswordLinks.Link link) {
         return new Document().with("Name", name).with("Url", mail.urlOf(link)).with("EndsAt", link.endsAt());
     }
 }

@@ -95,7 +95,7 @@ record RestAuthRoutes(AuthParts parts) {
         String password = newPassword(input);
         return InvalidField.translate(Map.of(Problem.UNAUTHENTICATED, "token", Problem.MALFORMED, CONFIRMATION_FIELD),
                 () -> {
-            Identity owner = parts.passwords().findLink(token).identity();
+            Identity owner = parts.passwords().links().find(token).identity();
             if (!input.text("uid").map(Users.uid(owner.requireAccount())::equals).orElse(true)) {
                 throw new InvalidField("uid", "the token belongs to another user");
             }
