@@ -18,7 +18,8 @@ CREATE TABLE directory.provider (
     is_suspended        boolean     NOT NULL DEFAULT false,
     sponsors            text[]      NOT NULL DEFAULT '{}',
     server              text        NOT NULL,
-    server_sponsors     text[]      NOT NULL DEFAULT '{}'
+    server_sponsors     text[]      NOT NULL DEFAULT '{}',
+    server_since        timestamptz NOT NULL DEFAULT now()
 );
 
 COMMENT ON TABLE directory.provider IS 'One row per identity provider; at most one of each kind';
@@ -44,6 +45,7 @@ COMMENT ON COLUMN directory.provider.sponsors IS
 COMMENT ON COLUMN directory.provider.server IS 'SHA-256 of the settings that decide which server vouches for a person';
 COMMENT ON COLUMN directory.provider.server_sponsors IS
     'Names of the account that last replaced the server, and of its sponsors; empty for the first server';
+COMMENT ON COLUMN directory.provider.server_since IS 'When the server was set or last replaced';
 
 CREATE TABLE directory.provider_link (
     kind               text        NOT NULL REFERENCES directory.provider ON DELETE CASCADE,
@@ -133,10 +135,11 @@ COMMENT ON COLUMN directory.account.provider_email IS
     'The address, if an identity provider has set it; no reset link is mailed there';
 
 CREATE TABLE directory.exposure (
-    account uuid        NOT NULL REFERENCES directory.account ON DELETE CASCADE,
-    sponsor text        NOT NULL,
-    server  text        NOT NULL,
-    since   timestamptz NOT NULL DEFAULT now(),
+    account    uuid        NOT NULL REFERENCES directory.account ON DELETE CASCADE,
+    sponsor    text        NOT NULL,
+    server     text        NOT NULL,
+    since      timestamptz NOT NULL DEFAULT now(),
+    is_trusted boolean     NOT NULL DEFAULT false,
     PRIMARY KEY (account, sponsor, server)
 );
 
@@ -146,3 +149,5 @@ COMMENT ON COLUMN directory.exposure.account IS 'The account';
 COMMENT ON COLUMN directory.exposure.sponsor IS 'Name of the administrator, or of one of their sponsors';
 COMMENT ON COLUMN directory.exposure.server IS 'The server that they named, as in provider; empty: they made a link';
 COMMENT ON COLUMN directory.exposure.since IS 'First sign-in through that server, or the time of the link';
+COMMENT ON COLUMN directory.exposure.is_trusted IS
+    'Whether that server had stayed for 30 days when it was replaced; a reset then spares an ordinary account';

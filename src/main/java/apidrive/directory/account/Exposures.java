@@ -18,30 +18,48 @@ import apidrive.directory.origin.Suspension;
  *
  * <p>Only administrators lose their access while the server stays in the settings. Ending that of all accounts was
  * rejected: after a real move of the server, one forgotten password would disconnect all devices of the company.
+ * For the same reason, ordinary accounts are spared if the server stayed for 30 days before it was replaced.
  */
 public final class Exposures {
     private static final String RECORD_SIGN_IN = """
             INSERT INTO directory.exposure (account, sponsor, server)
-            SELECT ?, unnest(server_sponsors), server FROM directory.provider WHERE id = ? ON CONFLICT DO NOTHING""";
+            SELECT ?, unnest(server_sponsors), server FROM directory.provider WHERE id = ?
+                ON CONFLICT (account, sponsor, server) DO UPDATE SET is_trusted = false WHERE exposure.is_trusted""";
     private static final String RECORD_LINK = """
             INSERT INTO directory.exposure (account, sponsor, server)
             SELECT ?, unnest(sponsors || name), '' FROM directory.account WHERE account = ?::uuid
                 ON CONFLICT DO NOTHING""";
     /** A sign-in holds this lock while it records its exposure. */
     private static final String LOCK_PROVIDERS = "SELECT FROM directory.provider ORDER BY kind FOR NO KEY UPDATE";
-    /** The rows of the actor's own account stay, because the session that is spared could be the intruder's. */
+    /**
+     * A row stays while its way in does, or an intruder could use it up with a reset of their own. That holds for a
+     * link that still exists, and for the actor's own account, whose spared session could be the intruder's.
+     */
     private static final String TAKE = """
             WITH found AS (
                 SELECT exposure.*, name FROM directory.exposure JOIN directory.account USING (account) WHERE %s),
             deleted AS (
                 DELETE FROM directory.exposure WHERE account IS DISTINCT FROM ?::uuid
-                   AND (account, sponsor, server) IN (SELECT account, sponsor, server FROM found))
+                   AND (account, sponsor, server) IN (SELECT account, sponsor, server FROM found)
+                   AND (server <> '' OR NOT EXISTS (SELECT FROM directory.provider_link
+                                                     WHERE account = exposure.account AND linked_by IS NOT NULL)))
             SELECT name, min(since) FROM found GROUP BY name ORDER BY name""";
     private static final String TAKE_OF_SPONSOR = TAKE.formatted("""
             sponsor = ? AND name <> sponsor
-            AND (is_administrator OR server <> '' AND server NOT IN (SELECT server FROM directory.provider))""");
+            AND (is_administrator
+                 OR server <> '' AND NOT is_trusted AND server NOT IN (SELECT server FROM directory.provider))""");
     private static final String TAKE_OF_SERVER =
             TAKE.formatted("server IN (SELECT server FROM directory.provider WHERE id = ? AND is_suspended)");
+    private static final String TRUST = """
+            UPDATE directory.exposure SET is_trusted = true FROM directory.provider
+             WHERE id = ? AND provider.server = exposure.server AND NOT is_suspended
+               AND server_since < now() - interval '30 days'""";
+    /** An intruder may have demoted the account, and its provider gives the rights back. */
+    private static final String LIMIT_TOKENS = """
+            UPDATE directory.credential SET administers = false
+              FROM directory.exposure JOIN directory.account USING (account)
+             WHERE sponsor = ? AND NOT is_administrator AND credential.account = exposure.account
+               AND credential.created_at >= since AND administers AND kind <> 'password'""";
     private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
     private static final String END_SESSIONS =
             "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
@@ -71,20 +89,23 @@ public final class Exposures {
     /**
      * Ends the access to the accounts that {@code sponsor} has exposed; the session or credential of the actor stays.
      * Then suspends its administrators and providers, with {@code issuer} as in {@link Suspension#ofAppointees}.
+     * The newer tokens of the exposed accounts that are spared never administer.
      */
     static void endWithAppointees(Connection connection, Account sponsor, Optional<UUID> issuer, Audit.Actor actor)
             throws SQLException {
         Sql.rows(connection, LOCK_PROVIDERS, row -> true);
         end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
         Suspension.ofAppointees(connection, sponsor.id(), issuer);
+        Sql.run(connection, LIMIT_TOKENS, sponsor.name());
     }
 
     /**
-     * Ends the access that came through the server of a provider, before that is replaced or removed. Does nothing
+     * Ends the access that came through the server of a provider, before that is replaced or removed. Ends nothing
      * unless the provider is suspended. The session of the actor stays.
      */
     public static void endOfServer(Connection connection, UUID provider, Audit.Actor actor) throws SQLException {
         end(connection, TAKE_OF_SERVER, provider, actor);
+        Sql.run(connection, TRUST, provider);
     }
 
     private static void end(Connection connection, String take, Object key, Audit.Actor actor) throws SQLException {

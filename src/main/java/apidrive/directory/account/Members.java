@@ -123,6 +123,9 @@ public final class Members {
             Suspension.ofLostRights(connection, member.id(), space, actor);
         }
         recordOrigin(connection, space, member.id(), old, role, actor);
+        if (actor.isAdministrator() && role.equals(Optional.of(GroupRole.MANAGER))) {
+            Suspension.recordNewManager(connection, group.id(), actor);
+        }
         Audit.recordSuccess(connection, actor,
                 role.isEmpty() ? "remove-member" : old.isEmpty() ? "add-member" : "change-role",
                 group.name() + " " + member.name() + role.map(given -> " " + given.text()).orElse(""));

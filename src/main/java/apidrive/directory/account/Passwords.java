@@ -8,7 +8,6 @@ import static apidrive.directory.account.PasswordCheck.hash;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,6 @@ import apidrive.directory.secret.CommonPasswords;
  * a new password does not have 10 to 256 characters, or is a common one. Thread-safe.
  */
 public final class Passwords {
-    static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
     private static final int MIN_LENGTH = 10;
 
     private static final String INSERT = """
@@ -143,7 +141,7 @@ public final class Passwords {
     private void requireRecent(Identity identity, Predicate<Sessions.Kind> isAllowed) {
         new Sessions(database).findAny(identity.requireSession())
                 .filter(session -> isAllowed.test(session.device().kind()))
-                .filter(session -> session.createdAt().plus(RECENT_SIGN_IN).isAfter(clock.instant()))
+                .filter(session -> session.createdAt().plus(Sessions.RECENT_SIGN_IN).isAfter(clock.instant()))
                 .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
     }
 

@@ -34,7 +34,7 @@ public record ProviderReset(Database database) {
             Credentials.lockSession(connection, identity.requireSession());
             SignIn signIn = Sql.first(connection, RECENT_PROVIDER,
                     row -> new SignIn(row.getString(1), Instants.instant(row, "ends_at")),
-                    identity.requireSession(), Passwords.RECENT_SIGN_IN.toString())
+                    identity.requireSession(), Sessions.RECENT_SIGN_IN.toString())
                     .orElseThrow(() -> FORBIDDEN.because("sign in again with single sign-on first"));
             new Revocation(connection, account.id(), Optional.empty(), Optional.of(signIn.provider()))
                     .endEverything(false);
@@ -45,7 +45,7 @@ public record ProviderReset(Database database) {
             Audit.recordSuccess(connection, actor, "reset-account", account.name());
             Sessions.Opened session =
                     Sessions.openByProvider(connection, account, signIn.provider(), device).orElseThrow();
-            Sql.run(connection, BACKDATE, Passwords.RECENT_SIGN_IN.toString(), signIn.endsAt(), session.secret().id());
+            Sql.run(connection, BACKDATE, Sessions.RECENT_SIGN_IN.toString(), signIn.endsAt(), session.secret().id());
             return session;
         });
     }

@@ -28,6 +28,8 @@ public final class Sessions {
     public static final Duration REMEMBERED_LIFETIME = Duration.ofDays(30);
     private static final Duration PROGRAM_LIFETIME = Duration.ofDays(90);
     private static final Duration PROGRAM_IDLE = Duration.ofDays(30);
+    /** For how long a sign-in counts as proof that the owner is present. */
+    static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
 
     private static final int MAX_PER_ACCOUNT = 1_000;
 
@@ -55,17 +57,26 @@ public final class Sessions {
             """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
-    /** A script that signs in for each request pushes out its own sessions first: it never uses one again. */
+    /**
+     * A script that signs in for each request pushes out its own sessions first: it never uses one again. The last
+     * sign-in stays, or a stolen session could push it out with sessions for the command line.
+     */
     private static final String DELETE_SURPLUS = """
             DELETE FROM directory.session WHERE id IN (
                 SELECT id FROM directory.session WHERE account = ?::uuid
-                 ORDER BY used_at > created_at DESC, used_at DESC OFFSET ?)""";
+                 ORDER BY created_at = max(created_at) OVER () DESC, used_at > created_at DESC, used_at DESC
+                OFFSET ?)""";
     private static final String USE = LastUse.update("session");
     private static final String ROTATE = """
             UPDATE directory.session SET old_hash = hash, hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
     private static final String DELETE_REPLAYED = "DELETE FROM directory.session WHERE id = ? AND old_hash = ?";
     private static final String DELETE = """
             DELETE FROM directory.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
+    /** A stolen session could otherwise end each new one, before the owner can reset the account with it. */
+    private static final String IS_PROTECTED = """
+            SELECT FROM directory.session AS other
+             WHERE id = ? AND account = ?::uuid AND created_at > now() - ?::interval AND NOT EXISTS (
+                   SELECT FROM directory.session WHERE id = ? AND created_at >= other.created_at)""";
     /** The lock makes the reset of the creator wait, so that it finds the new session. */
     private static final String LOCK_TOKEN = """
             SELECT origin.account FROM directory.credential LEFT JOIN directory.origin ON token = id
@@ -249,9 +260,17 @@ public final class Sessions {
         return database.rows(OF_ACCOUNT, Sessions::session, account);
     }
 
-    /** Ends a session of this account, or one without an account. Returns false if there is no such session. */
+    /**
+     * Ends a session of this account, or one without an account. Returns false if there is no such session. Throws
+     * FORBIDDEN if it has signed in during the last five minutes, and later than the session of the actor.
+     */
     public boolean signOut(Optional<UUID> account, UUID id, Audit.Actor actor) {
         return database.inTransaction(connection -> {
+            if (actor.session().isPresent() && Sql.first(connection, IS_PROTECTED, row -> true, id,
+                    account.orElse(null), RECENT_SIGN_IN.toString(), actor.session().get()).isPresent()) {
+                throw FORBIDDEN.because("this session is newer than yours; to end it in its first five minutes, "
+                        + "sign in again");
+            }
             boolean isEnded = Sql.run(connection, DELETE, id, account.orElse(null)) == 1;
             if (isEnded) {
                 Audit.add(connection, actor, "sign-out", actor.name(), Audit.DONE);  // its own session may be gone

@@ -55,6 +55,10 @@ final class LdapConnection implements AutoCloseable {
     record Query(LdapName base, String filter, List<String> attributes, int limit) {
     }
 
+    /** What all pages of a search may take together. No further page is requested after {@code time}. */
+    record Budget(Duration time, long bytes) {
+    }
+
     private final LimitedSocket socket;
     private final LdapContext context;
 
@@ -91,8 +95,13 @@ final class LdapConnection implements AutoCloseable {
         }
     }
 
-    /** Passes on each entry, page by page (RFC 2696). Returns false if a limit has cut the list. */
-    boolean search(Query query, Consumer<LdapEntry> receiver) {
+    /**
+     * Passes on each entry, page by page (RFC 2696). Returns false if a limit has cut the list. Fails beyond the
+     * budget: a server could otherwise hold the caller for hours with slow pages, or fill the heap with large ones.
+     */
+    boolean search(Query query, Budget budget, Consumer<LdapEntry> receiver) {
+        long deadline = System.nanoTime() + budget.time().toNanos();
+        socket.limitTotal(budget.bytes());
         try {
             byte[] cookie = null;
             for (int page = 0, count = 0; page < MAX_PAGES && count <= query.limit(); page++) {
@@ -101,6 +110,9 @@ final class LdapConnection implements AutoCloseable {
                 cookie = cookie();
                 if (cookie == null) {
                     return true;
+                }
+                if (System.nanoTime() - deadline > 0) {
+                    throw new LdapFailure("A search did not end within " + budget.time().toSeconds() + " s.");
                 }
             }
             return false;
@@ -112,6 +124,8 @@ final class LdapConnection implements AutoCloseable {
             throw new LdapFailure("The filter is invalid (" + reason(e) + ").", e);
         } catch (NamingException | IOException e) {
             throw failure(socket, e);
+        } finally {
+            socket.limitTotal(Long.MAX_VALUE);
         }
     }
 

@@ -11,12 +11,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.naming.ldap.LdapName;
 
+import apidrive.directory.ldap.LdapConnection.Budget;
 import apidrive.directory.ldap.LdapConnection.Query;
 
 /** The people and groups of an LDAP server, as the bind DN sees them. Methods throw {@link LdapFailure}. */
 final class LdapServer implements AutoCloseable {
     /** For each answer. A directory in the same company needs milliseconds. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** The entry or the groups of a person with 1,000 groups have about 200 kB. */
+    private static final Budget ONE_PERSON = new Budget(Duration.ofSeconds(20), 1 << 20);
+    private static final Budget WHOLE_LIST = new Budget(Duration.ofMinutes(5), Long.MAX_VALUE);
     private static final int MAX_NAME = 256;  // characters of the name of a person or group
     private static final int MAX_NAMESAKES = 10;  // this and the next limit the memory that a server can occupy
     private static final int MAX_GROUPS = 50_000;
@@ -62,7 +66,7 @@ final class LdapServer implements AutoCloseable {
 
     /** Passes on every entry that matches the filter for people. Returns false if the server has cut the list. */
     boolean listEntries(Consumer<LdapEntry> receiver) {
-        return connection.search(people(settings.peopleFilter, Integer.MAX_VALUE), receiver);
+        return connection.search(people(settings.peopleFilter, Integer.MAX_VALUE), WHOLE_LIST, receiver);
     }
 
     /** Returns empty if the entry has no name or no id. */
@@ -73,14 +77,14 @@ final class LdapServer implements AutoCloseable {
 
     /** Passes on the name of every group. Returns false if the server has cut the list. */
     boolean listGroups(Consumer<String> receiver) {
-        return searchGroups(settings.groupFilter, receiver);
+        return searchGroups(settings.groupFilter, WHOLE_LIST, receiver);
     }
 
     /** Returns the names of all groups of a person. */
     Set<String> groupsOf(LdapPerson person) {
         Set<String> names = new TreeSet<>();
         if (!searchGroups(Filters.both(settings.groupFilter, settings.dialect.hasMember(person.entry())),
-                names::add)) {
+                ONE_PERSON, names::add)) {
             throw new LdapFailure("The server lists only some of the groups of " + person.name() + ".");
         }
         return names;
@@ -96,15 +100,15 @@ final class LdapServer implements AutoCloseable {
         }
     }
 
-    private boolean searchGroups(String filter, Consumer<String> receiver) {
+    private boolean searchGroups(String filter, Budget budget, Consumer<String> receiver) {
         String attribute = settings.dialect.groupNameAttribute;
-        return connection.search(new Query(settings.groupBase, filter, List.of(attribute), MAX_GROUPS),
+        return connection.search(new Query(settings.groupBase, filter, List.of(attribute), MAX_GROUPS), budget,
                 group -> group.text(attribute).filter(name -> name.length() <= MAX_NAME).ifPresent(receiver));
     }
 
     private List<LdapPerson> find(String filter) {
         List<LdapPerson> found = new ArrayList<>();
-        if (!connection.search(people(Filters.both(settings.peopleFilter, filter), MAX_NAMESAKES),
+        if (!connection.search(people(Filters.both(settings.peopleFilter, filter), MAX_NAMESAKES), ONE_PERSON,
                 entry -> person(entry).ifPresent(found::add))) {
             throw new LdapFailure("The search for one person exceeded a limit of the server.");
         }

@@ -18,6 +18,7 @@ final class LimitedSocket extends Socket {
     private final Duration timeout;
     private volatile long deadline;
     private volatile long received;
+    private volatile long remaining = Long.MAX_VALUE;
     private volatile Optional<String> exceeded = Optional.empty();
 
     LimitedSocket(Duration timeout) {
@@ -29,6 +30,11 @@ final class LimitedSocket extends Socket {
     void startRequest() {
         deadline = System.nanoTime() + timeout.toNanos();
         received = 0;
+    }
+
+    /** Also limits the sum of all answers from now on, until the next call. */
+    void limitTotal(long bytes) {
+        remaining = bytes;
     }
 
     /** Returns a sentence about the limit that ended the connection. JNDI reports only that it has ended. */
@@ -50,11 +56,15 @@ final class LimitedSocket extends Socket {
                 if (received > MAX_ANSWER) {
                     throw exceed("The server sent an answer of more than " + (MAX_ANSWER >> 20) + " MiB.");
                 }
+                if (remaining < 0) {
+                    throw exceed("The server sent too much for one search.");
+                }
                 while (deadline - System.nanoTime() > 0) {  // a new request may move the deadline during a read
                     setSoTimeout((int) Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis()));
                     try {
                         int count = in.read(buffer, offset, length);
                         received += count;
+                        remaining -= Math.max(count, 0);
                         return count;
                     } catch (SocketTimeoutException e) {
                         continue;

@@ -87,7 +87,8 @@ public final class Origins {
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name)
-            SELECT ?, ?, ?::integer, account, actor, client, false, credential, credential_kind, credential_name
+            SELECT ?, ?, ?::integer, account, actor, client, needs_review AND ?, credential, credential_kind,
+                   credential_name
               FROM directory.origin WHERE provider = ?""";
 
     /** Identifies a thing. {@code space} is the number of the space that it belongs to. */
@@ -167,10 +168,14 @@ public final class Origins {
         Sql.run(connection, INSERT_FIRST_EMAIL, account, account, actor.name(), actor.client());
     }
 
-    /** Records what an identity provider has done to an account as the act of its last change. */
+    /**
+     * Records what an identity provider has done to an account as the act of its last change. While the provider
+     * waits for a review, no account answers for that, so it waits too. Sponsors cover the administrators.
+     */
     public static void inherit(Connection connection, Target target, UUID provider) throws SQLException {
         delete(connection, target);
-        Sql.run(connection, INHERIT, target.kind().text(), target.id(), target.space().orElse(null), provider);
+        Sql.run(connection, INHERIT, target.kind().text(), target.id(), target.space().orElse(null),
+                target.kind() != OriginKind.ADMINISTRATOR, provider);
     }
 
     /**

@@ -62,31 +62,50 @@ public final class Suspension {
     private static final String ADD_MANAGED = """
             UPDATE directory.account SET formerly_managed = array_remove(formerly_managed, given.id) || given.id
               FROM (SELECT ?::uuid) AS given (id) WHERE account = ?""";
+    private static final String ADD_LINK_ORIGINS = """
+            INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
+                                          credential_kind, credential_name, created_at, saved)
+            SELECT DISTINCT ON (target) kind, target, origin.space, heir.*, actor, client, false, credential_kind,
+                   credential_name, origin.created_at, saved
+              FROM (SELECT ?::uuid, ?::uuid) AS heir (account, credential), directory.share
+              JOIN directory.origin ON (origin.space, origin.share) = (share.space, share.id)
+             WHERE creator = ? AND secret IS NOT NULL AND heir.account IS NOT NULL AND NOT EXISTS (
+                   SELECT FROM directory.origin AS same
+                    WHERE (same.space, same.share, same.account) = (share.space, share.id, heir.account))
+             ORDER BY target, needs_review DESC""";
     private static final String FORGET_MANAGED =
             "UPDATE directory.account SET formerly_managed = '{}' WHERE account = ? AND formerly_managed <> '{}'";
     /**
      * What outlives an account in a group gets further origins: the account that took its rights there away, and the
-     * managers that gave them. Otherwise an intruder could hide a link or a member from the reset, by setting it up
-     * with a second account and removing that one. An administrator's reset suspends no members.
+     * accounts that gave them. Otherwise an intruder could hide a link or a member from the reset, by setting it up
+     * with a second account and removing that one. An administrator's reset shows members, and suspends none.
      */
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
                                           credential_kind, credential_name, created_at, saved)
-            SELECT DISTINCT ON (kind, target, space, heir.account)
-                   kind, target, space, heir.*, actor, client, false, credential_kind, credential_name,
-                   origin.created_at, saved
+            SELECT DISTINCT ON (new_kind, target, space, heir.account)
+                   new_kind, target, space, heir.account, heir.credential, actor, client, false, credential_kind,
+                   credential_name, origin.created_at, saved
               FROM directory.origin JOIN directory.account AS me USING (account), LATERAL (
-                   SELECT ?::uuid, ?::uuid
-                    WHERE (kind = 'share' OR NOT ?) AND origin.space = COALESCE(?::integer, origin.space)
+                   SELECT ?::uuid, ?::uuid, ? WHERE origin.space = COALESCE(?::integer, origin.space)
                     UNION ALL
-                   SELECT account, credential FROM directory.origin AS given
-                    WHERE (given.kind, given.person, given.space) = ('role', me.account, origin.space))
-                   AS heir (account, credential)
+                   SELECT account, credential, given.kind = 'member' FROM directory.origin AS given
+                    WHERE given.kind IN ('role', 'member') AND given.person = me.account
+                      AND given.space = origin.space)
+                   AS heir (account, credential, administers),
+                   LATERAL (SELECT CASE WHEN kind = 'role' AND administers THEN 'member' ELSE kind END)
+                   AS inherited (new_kind)
              WHERE me.account = ? AND NOT needs_review AND heir.account <> target AND %s AND NOT %s AND NOT EXISTS (
                    SELECT FROM directory.origin AS same
                     WHERE (same.kind, same.target, same.space, same.account)
-                          = (origin.kind, origin.target, origin.space, heir.account))"""
+                          = (new_kind, origin.target, origin.space, heir.account))"""
             .formatted(IS_OF_GROUP, Origins.MANAGES);
+    /** No quota counts origins. So a thing that would have more than 40 is suspended instead of getting heirs. */
+    private static final String MARK_CROWDED = MARK.formatted("""
+            origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
+                SELECT count(*) FROM directory.origin AS other
+                 WHERE other.space = origin.space AND other.target IN (origin.target, me.account))"""
+            .formatted(IS_OF_GROUP, Origins.MANAGES));
     private static final String LOCK_FORMER_MEMBERS = """
             SELECT person, space FROM directory.origin JOIN directory.account ON account.account = person
              WHERE number = ANY (?) ORDER BY person FOR NO KEY UPDATE OF account""";
@@ -200,6 +219,10 @@ public final class Suspension {
         Shares.passToGroups(connection, account);
         Shares.deleteUnauthorized(connection, account);
         suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
+        if (leavesNoHeir) {
+            suspend(connection, MARK_INHERITED_LINKS, account);
+        }
+        suspend(connection, MARK_CROWDED, account, space.orElse(null));
         Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
                 space.orElse(null), account);
         Sql.run(connection, END_LOST_SESSIONS, account);
@@ -209,6 +232,16 @@ public final class Suspension {
     /** Makes the next reset of an account suspend the inherited links of a group that it no longer manages. */
     public static void recordFormerManager(Connection connection, UUID account, UUID group) throws SQLException {
         Sql.run(connection, ADD_MANAGED, group, account);
+    }
+
+    /**
+     * Makes a reset of an administrator suspend the links that a group has inherited so far. A manager whom the
+     * administrator appoints can read their addresses, and an intruder could remove that manager again.
+     */
+    public static void recordNewManager(Connection connection, UUID group, Audit.Actor administrator)
+            throws SQLException {
+        Sql.run(connection, ADD_LINK_ORIGINS, Origins.lockAccount(connection, administrator).orElse(null),
+                administrator.credential().orElse(null), group);
     }
 
     private static void suspend(Connection connection, String mark, Object... values) throws SQLException {

@@ -33,7 +33,8 @@ public final class Providers {
     private static final String SET_SERVER_SPONSORS = """
             UPDATE directory.provider
                SET server_sponsors = ARRAY(SELECT unnest(sponsor.sponsors || sponsor.name)
-                                             FROM directory.account AS sponsor WHERE account = ?::uuid)
+                                             FROM directory.account AS sponsor WHERE account = ?::uuid),
+                   server_since = now()
              WHERE id = ?""";
     private static final String DELETE = "DELETE FROM directory.provider WHERE kind = ?";
 

@@ -203,6 +203,69 @@ class GroupsTest {
     }
 
     @Test
+    void a_link_with_40_origins_is_suspended_instead_of_getting_more() {
+        String link = createLink(editor.browser(), team + "/plan");
+        String ofLink = " FROM directory.origin, generate_series(1, %d) WHERE kind = 'share' AND actor = '"
+                + editor.name() + "'";
+        String columns = "kind, target, space, actor, client, needs_review, credential_kind, credential_name";
+        node.directory().execute("INSERT INTO directory.origin (" + columns + ") SELECT " + columns
+                + ofLink.formatted(39));
+
+        manager.browser().delete(member(editor)).is(204);
+
+        assertThat(node.directory().number("SELECT count(*)" + ofLink.formatted(1))).isEqualTo(40);
+        stranger.get(link).is(404);
+        manager.browser().ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        stranger.get(link).is(200);
+    }
+
+    @Test
+    void inherited_links_are_suspended_when_a_manager_deletes_itself() {
+        String link = createLink(editor.browser(), team + "/plan");
+        manager.browser().delete(member(editor)).is(204);
+        SyncApp robbed = newAdministrator();
+        setRole(manager, robbed, "manager").is(204);
+
+        robbed.browser().ok("DELETE", "/api/admin/accounts/" + robbed.name());
+
+        stranger.get(link).is(404);
+    }
+
+    @Test
+    void the_reset_of_an_administrator_covers_a_manager_that_was_deleted() {
+        String inherited = createLink(editor.browser(), team + "/plan");
+        manager.browser().delete(member(editor)).is(204);
+        SyncApp robbed = newAdministrator();
+        SyncApp helper = SyncApp.invite(admin, "helper");
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        appointManager(robbed, helper);
+        setRole(helper, accomplice, "manager").is(204);
+        robbed.browser().ok("DELETE", "/api/admin/accounts/" + helper.name());
+        stranger.get(inherited).is(200);
+
+        TestClient owner = reset(robbed);
+
+        stranger.get(inherited).is(404);
+        assertThat(owner.get(REVIEW).text()).contains(accomplice.name());
+        accomplice.browser().get(file).is(200);
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        stranger.get(inherited).is(200);
+    }
+
+    @Test
+    void the_reset_of_an_administrator_suspends_the_link_of_a_member_who_left() {
+        SyncApp robbed = newAdministrator();
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        appointManager(robbed, accomplice);
+        String link = createLink(accomplice.browser(), team + "/plan");
+        accomplice.browser().delete(member(accomplice)).is(204);
+
+        reset(robbed);
+
+        stranger.get(link).is(404);
+    }
+
+    @Test
     void the_reset_of_a_manager_suspends_nothing_in_other_groups() {
         String link = createLink(editor.browser(), team + "/plan");
         SyncApp outsider = SyncApp.invite(admin, "outsider");
@@ -269,6 +332,17 @@ class GroupsTest {
 
     private Reply setRole(SyncApp actor, SyncApp person, String role) {
         return actor.browser().json("PUT", member(person), "Role", role);
+    }
+
+    private void appointManager(SyncApp administrator, SyncApp person) {
+        administrator.browser().ok("PUT",
+                "/api/admin/accounts/" + team + "/members/" + person.name() + "?role=manager");
+    }
+
+    private static SyncApp newAdministrator() {
+        SyncApp person = SyncApp.invite(admin, "robbed");
+        admin.ok("PUT", "/api/admin/accounts/" + person.name(), "IsAdministrator", true);
+        return person;
     }
 
     private List<Document> trash() {

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -165,6 +166,23 @@ class LdapServerIT {
         }
         assertThat(all).extracting(LdapEntry::dn).doesNotHaveDuplicates().hasSize(450);
         assertThat(some).hasSize(2);
+    }
+
+    @Test
+    void a_search_fails_when_its_time_or_its_bytes_are_used_up() throws LdapConnection.Refused {
+        String base = slapd.unit("budget");
+        slapd.change(IntStream.range(0, 201).mapToObj(number -> Slapd.personLdif(base, "p" + number))
+                .collect(Collectors.joining()));
+        slapd.person(base, "large", "displayName: " + "x".repeat(3 << 20));
+        LdapSettings settings = settings(base);
+        LdapConnection.Query all = new LdapConnection.Query(settings.base, "(uid=p*)", List.of("uid"), 1_000);
+
+        try (LdapServer server = connect(base); LdapConnection connection =
+                LdapConnection.open(settings.address, LdapServer.TIMEOUT, settings.bindDn, READER_PASSWORD)) {
+            assertThatThrownBy(() -> connection.search(all, new LdapConnection.Budget(Duration.ZERO, 1 << 20),
+                    entry -> { })).hasMessageContaining("did not end");
+            assertThatThrownBy(() -> server.findByName("large")).hasMessageContaining("too much");
+        }
     }
 
     @Test

@@ -399,6 +399,102 @@ class ProviderAccountsTest {
                 .anyMatch(item -> item.kind() == OriginKind.MEMBER && item.space().equals(Optional.of("finance")));
     }
 
+    @Test
+    void an_earlier_reset_does_not_hide_a_link_that_stays() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        localAdministrator("boss", OPERATOR);
+        links.add(OIDC, person("thief", "thief"));
+        links.link(OIDC, "thief", Optional.of("boss"), victim);
+        passwords.links().create("victim", true, root);
+        new Reviews(runner, null).keep(Optional.empty(), true, root);
+        String stolen = token(signIn(PROVIDER, "thief"));
+        providers.delete(OIDC, root);
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(works(stolen)).isFalse();
+    }
+
+    @Test
+    void a_token_from_a_demoted_administrator_never_administers_again() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        String earlier = token(signIn(PROVIDER, "boss", "admins"));
+        providers.save(withServer(LDAP, "evil"), victim);
+        links.add(LDAP, person("thief", "thief"));
+        links.link(LDAP, "thief", Optional.of("boss"), victim);
+        String stolen = token(signIn(withServer(LDAP, "evil"), "thief"));
+        providers.delete(LDAP, victim);
+        accounts.update("boss", new Accounts.Update(Optional.empty(), Optional.of(false), Optional.empty()), victim);
+
+        passwords.links().create("victim", true, root);
+        signIn(PROVIDER, "boss", "admins");
+
+        assertThat(new Credentials(runner).authenticate(stolen).orElseThrow().isAdministrator()).isFalse();
+        assertThat(new Credentials(runner).authenticate(earlier).orElseThrow().isAdministrator()).isTrue();
+    }
+
+    @Test
+    void the_review_shows_what_a_provider_adds_after_its_administrator_has_left() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        providers.save(PROVIDER, localAdministrator("helper", victim));
+        accounts.delete("helper", victim);
+        admit("1", "accomplice", "finance");
+        providers.delete(OIDC, victim);
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(new Reviews(runner, null).page(root.account().orElseThrow(), Long.MAX_VALUE))
+                .filteredOn(item -> item.name().equals(Optional.of("accomplice"))).map(item -> item.kind())
+                .containsExactlyInAnyOrder(OriginKind.ACCOUNT, OriginKind.MEMBER);
+    }
+
+    @Test
+    void a_session_cannot_end_a_later_sign_in_for_five_minutes() {
+        Sessions sessions = new Sessions(runner);
+        Sessions.Opened first = signIn(PROVIDER, "ada");
+        Sessions.Opened second = signIn(PROVIDER, "ada");
+        Sessions.Opened third = signIn(PROVIDER, "ada");
+        Audit.Actor actor = actor(second);
+
+        assertThatThrownBy(() -> sessions.signOut(actor.account(), third.secret().id(), actor))
+                .matches(FORBIDDEN::matches);
+        assertThat(sessions.signOut(actor.account(), first.secret().id(), actor)).isTrue();
+        database.execute("UPDATE directory.session SET created_at = created_at - interval '5 minutes'");
+        assertThat(sessions.signOut(actor.account(), third.secret().id(), actor)).isTrue();
+    }
+
+    @Test
+    void used_sessions_do_not_push_out_the_last_sign_in() {
+        Sessions.Opened owner = signIn(PROVIDER, "ada");
+        database.execute("""
+                INSERT INTO directory.session (id, hash, kind, account, name, client, user_agent, created_at, max_idle,
+                                               ends_at)
+                SELECT gen_random_uuid(), '', 'program', account, name, client, '', created_at - interval '1 hour',
+                       max_idle, ends_at
+                  FROM directory.session, generate_series(1, 999) WHERE name = 'ada'""");
+
+        signIn(PROVIDER, "ada");
+
+        assertThat(works(owner)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {29, 31})
+    void a_reset_spares_the_ordinary_accounts_of_a_server_that_stayed_for_30_days(int days) {
+        Audit.Actor mover = localAdministrator("mover", OPERATOR);
+        Provider second = withServer(OIDC, "second");
+        providers.save(second, mover);
+        String ordinary = token(signIn(second, "wanda"));
+        String administering = token(signIn(second, "boss", "admins"));
+        database.execute("UPDATE directory.provider SET server_since = now() - interval '" + days + " days'");
+        providers.save(withServer(OIDC, "third"), mover);
+
+        passwords.links().create("mover", true, root);
+
+        assertThat(works(ordinary)).isEqualTo(days > 30);
+        assertThat(works(administering)).isFalse();
+    }
+
     private Sessions.Opened signIn(Provider provider, String name, String... groups) {
         return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER);
     }
