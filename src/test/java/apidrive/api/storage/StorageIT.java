@@ -226,12 +226,12 @@ class StorageIT {
             assertThat(run(token, "policy", "clouds", "--pieces", "1+1").err()).contains("too few cloud stores");
             assertThat(storage(token, "policy", "clouds", "--copies", 1)).contains("1 copy in your cloud storage");
             await(() -> assertThat(storage(token)).contains("Files are stored as 1 copy in your cloud")
-                    .containsPattern("s3 +working +9\\d\\.\\d KiB +- +- +my bucket"));
+                    .containsPattern("s3 +working +100 kB +- +- +my bucket"));
 
             storage(token, "add-webdav", "nas", "--url", node.uri("/dav/ada/"), "--user", "ada", "--password-file",
                     password);
             storage(token, "remove", "my bucket");
-            await(() -> assertThat(storage(token)).containsPattern("webdav +working +9\\d\\.\\d KiB"));
+            await(() -> assertThat(storage(token)).containsPattern("webdav +working +100 kB"));
             assertThat(run(token, "verify", "my bucket").err()).contains("you have no store 'my bucket'");
             assertThat(eve.get(FILES + "eve/data").bytes()).isEqualTo(DATA);
 
