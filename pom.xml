@@ -39,6 +39,7 @@
     <jackrabbit.version>2.22.5</jackrabbit.version>
     <slf4j.version>2.0.20</slf4j.version>
     <tika.version>3.3.3</tika.version>
+    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <flyway.version>13.12.2</flyway.version>
     <junit.version>6.1.3</junit.version>
     <postgres.binaries.version>15.19.0</postgres.binaries.version>
@@ -310,10 +311,6 @@
           <groupId>com.github.jai-imageio</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>org.apache.pdfbox</groupId>
-          <artifactId>jbig2-imageio</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -368,6 +365,37 @@
       <groupId>net.coobird</groupId>
       <artifactId>thumbnailator</artifactId>
       <version>0.4.21</version>
+    </dependency>
+    <!-- In the parser process: WebP, and the kinds of JPEG and TIFF that the JDK cannot read -->
+    <dependency>
+      <groupId>com.twelvemonkeys.imageio</groupId>
+      <artifactId>imageio-jpeg</artifactId>
+      <version>${twelvemonkeys.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.twelvemonkeys.imageio</groupId>
+      <artifactId>imageio-tiff</artifactId>
+      <version>${twelvemonkeys.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.twelvemonkeys.imageio</groupId>
+      <artifactId>imageio-webp</artifactId>
+      <version>${twelvemonkeys.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- In the parser process: the text and the first page of PDF files. Scanners put JBIG2 pictures into them -->
+    <dependency>
+      <groupId>org.apache.pdfbox</groupId>
+      <artifactId>pdfbox</artifactId>
+      <version>3.0.8</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pdfbox</groupId>
+      <artifactId>jbig2-imageio</artifactId>
+      <version>3.0.5</version>
+      <scope>runtime</scope>
     </dependency>
 
     <!-- In the browser: previews of PDF files; read from the class path -->
