@@ -24,6 +24,7 @@ CREATE TABLE directory.space (
     most_days      integer          NOT NULL DEFAULT 30,
     most_copies    integer          NOT NULL DEFAULT 3,
     had_s3_history boolean          NOT NULL DEFAULT false,
+    search_in_contents boolean      NOT NULL DEFAULT true,
     row_limit      bigint           NOT NULL GENERATED ALWAYS AS (
         CASE WHEN quota IS NOT NULL THEN GREATEST(16000000, LEAST(quota, 10000000000), quota / 50)
              WHEN account IS NOT NULL THEN 10000000000 ELSE 1000000000 END) STORED,
@@ -43,6 +44,7 @@ COMMENT ON COLUMN directory.space.s3_history IS
     'Whether S3 overwrites and deletions leave history also in buckets that were created through S3';
 COMMENT ON COLUMN directory.space.most_days IS 'Highest earlier history_days; a reset returns to it';
 COMMENT ON COLUMN directory.space.most_copies IS 'Highest earlier copies, and at least 3; a reset returns to it';
+COMMENT ON COLUMN directory.space.search_in_contents IS 'Whether the words in its files may be indexed';
 COMMENT ON COLUMN directory.space.had_s3_history IS 'Whether s3_history was on earlier; a reset turns it on again';
 COMMENT ON COLUMN directory.space.peak IS
     'For the budget of the history: the largest recent size in bytes, or the stored bytes when the quota was set';

@@ -8,6 +8,7 @@ CREATE TABLE directory.policy (
     default_quota         bigint  CHECK (default_quota >= 0),
     may_people_add_stores boolean NOT NULL DEFAULT false,
     allows_public_buckets boolean NOT NULL DEFAULT true,
+    search_in_contents    boolean NOT NULL DEFAULT false,
     links_need_password   boolean NOT NULL DEFAULT false,
     max_link_days         integer CHECK (max_link_days > 0)
 );
@@ -22,6 +23,7 @@ COMMENT ON COLUMN directory.policy.may_people_add_stores IS
     'Whether accounts that are not administrators can add clouds and desktop members';
 COMMENT ON COLUMN directory.policy.allows_public_buckets IS
     'Whether policies and ACLs of S3 can allow anything to everybody, or to all accounts';
+COMMENT ON COLUMN directory.policy.search_in_contents IS 'Whether the words in files are indexed, in plain text';
 COMMENT ON COLUMN directory.policy.links_need_password IS 'Whether a new link must have a password';
 COMMENT ON COLUMN directory.policy.max_link_days IS 'Days within which a new link must end; null: it needs no end';
 

@@ -87,8 +87,9 @@ public final class Spaces {
             SELECT name FROM directory.space
              WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
              ORDER BY account IS DISTINCT FROM ?, name LIMIT 200""";
-    private static final String SETTINGS =
-            "SELECT history_days, copies, compresses, s3_history FROM directory.space WHERE name = ?";
+    private static final String SETTINGS = """
+            SELECT history_days, copies, compresses, s3_history, search_in_contents
+              FROM directory.space WHERE name = ?""";
     private static final String OWN_SETTINGS = SETTINGS
             + " AND (account = ? OR account IN (SELECT group_id FROM directory.membership WHERE member = ?))";
     private static final String FEWEST_COPIES = """
@@ -96,7 +97,8 @@ public final class Spaces {
              WHERE name = ? GROUP BY space""";
     /** Remembers the old number of copies while any content or part of the space has chunks. */
     private static final String CONFIGURE = """
-            UPDATE directory.space SET history_days = ?, s3_history = ?, copies = ?, compresses = ?,
+            UPDATE directory.space
+               SET history_days = ?, s3_history = ?, copies = ?, compresses = ?, search_in_contents = ?,
                    most_days = GREATEST(most_days, history_days), most_copies = GREATEST(most_copies, copies),
                    had_s3_history = had_s3_history OR s3_history,
                    earlier_copies = CASE WHEN EXISTS (
@@ -229,7 +231,7 @@ public final class Spaces {
             int space = StoreRows.ownSpace(connection, name, caller);
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
             Sql.run(connection, CONFIGURE, settings.historyDays(), settings.keepsS3History(),
-                    settings.copies().orElse(null), settings.isCompressed(), space);
+                    settings.copies().orElse(null), settings.isCompressed(), settings.searchesContents(), space);
             if (old.equals(Optional.of(settings))) {
                 return;
             }
@@ -238,7 +240,7 @@ public final class Spaces {
             Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), isLowered, caller.actor());
             Audit.recordSuccess(connection, caller.actor(), "configure-space", name
                     + " history_days=" + settings.historyDays() + " s3_history=" + settings.keepsS3History()
-                    + " compressed=" + settings.isCompressed()
+                    + " compressed=" + settings.isCompressed() + " search_in_contents=" + settings.searchesContents()
                     + " copies=" + settings.copies().map(Object::toString).orElse("default"));
         });
     }
@@ -322,7 +324,7 @@ public final class Spaces {
 
     private static SpaceSettings read(ResultSet row) throws SQLException {
         return new SpaceSettings(row.getInt(1), Optional.ofNullable(row.getObject(2, Integer.class)),
-                row.getBoolean(3), row.getBoolean(4));
+                row.getBoolean(3), row.getBoolean(4), row.getBoolean(5));
     }
 
     private static ProblemException unknown(String name) {

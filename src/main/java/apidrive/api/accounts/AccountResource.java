@@ -65,7 +65,7 @@ public final class AccountResource {
     public Document settings(@PathParam("name") String name, @Context HttpServletRequest request) {
         SpaceSettings settings = settings(name, authenticator.require(request));
         return new Document().with("HistoryDays", settings.historyDays())
-                .with("Copies", settings.copies().orElse(null))
+                .with("Copies", settings.copies().orElse(null)).with("SearchInContents", settings.searchesContents())
                 .with("IsCompressed", settings.isCompressed()).with("KeepsS3History", settings.keepsS3History());
     }
 
@@ -76,14 +76,17 @@ public final class AccountResource {
     public void configure(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireCaller(request).requireSignIn();
         SpaceSettings old = settings(name, authenticator.require(request));
-        Fields fields = new Fields(body).only("HistoryDays", "KeepsS3History", "Copies", "IsCompressed");
+        Fields fields =
+                new Fields(body).only("HistoryDays", "KeepsS3History", "Copies", "IsCompressed", "SearchInContents");
         int days = fields.number("HistoryDays", 1, SpaceSettings.MAX_HISTORY_DAYS).map(Long::intValue)
                 .orElse(old.historyDays());
         Optional<Integer> copies = fields.has("Copies")
                 ? fields.number("Copies", 1, DriveRequest.MAX_COPIES).map(Long::intValue) : old.copies();
         boolean isCompressed = fields.flag("IsCompressed").orElse(old.isCompressed());
         boolean keepsS3History = fields.flag("KeepsS3History").orElse(old.keepsS3History());
-        spaces.configure(name, new SpaceSettings(days, copies, isCompressed, keepsS3History), caller);
+        boolean searchesContents = fields.flag("SearchInContents").orElse(old.searchesContents());
+        spaces.configure(name,
+                new SpaceSettings(days, copies, isCompressed, keepsS3History, searchesContents), caller);
     }
 
     @PUT

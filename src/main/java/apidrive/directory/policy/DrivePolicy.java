@@ -20,19 +20,20 @@ import java.util.Optional;
  * @param allowsPublicBuckets whether S3's policies and ACLs can allow anything to everybody, or to all accounts
  * @param maxRetentionDays   the longest retention of object lock that a client can set, 1 to 100,000 days
  * @param links              what is demanded of links
+ * @param searchesContents   whether the words in files are indexed, except in spaces that opt out
  */
 public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
         boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores,
-        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links) {
+        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links, boolean searchesContents) {
     private static final int DEFAULT_RETENTION_DAYS = 365;
     private static final int MAX_DAYS = 100_000;  // far beyond any law, and within the years that clients can read
 
     /** The policy of a new drive. */
     public static final DrivePolicy OPEN = new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS,
-            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE);
+            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false);
     /** What a node assumes until it has learned the policy of the drive that it joins. */
     public static final DrivePolicy PRIVATE = new DrivePolicy(true, PublicAccess.NONE, List.of(), false,
-            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE);
+            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false);
 
     public static final String PUBLIC_ACCESS = "PublicAccess";
     public static final String OLDER_PROTOCOLS = "OlderProtocols";
@@ -43,6 +44,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public static final String MAX_RETENTION_DAYS = "MaxRetentionDays";
     public static final String LINKS_NEED_PASSWORD = "LinksNeedPassword";
     public static final String MAX_LINK_DAYS = "MaxLinkDays";
+    public static final String SEARCH_IN_CONTENTS = "SearchInContents";
     private static final String IS_CLAIMED = "IsClaimed";
 
     public DrivePolicy {
@@ -68,7 +70,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
         return links.addTo(new Document().with(IS_CLAIMED, isClaimed).with(PUBLIC_ACCESS, publicAccess.text())
                 .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
                 .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
-                .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays));
+                .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays)
+                .with(SEARCH_IN_CONTENTS, searchesContents));
     }
 
     /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
@@ -82,7 +85,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 flag(changes, PUBLIC_BUCKETS).orElse(allowsPublicBuckets),
                 days(changes, MAX_RETENTION_DAYS).orElse(maxRetentionDays),
                 new LinkRules(flag(changes, LINKS_NEED_PASSWORD).orElse(links.needsPassword()),
-                        has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays()));
+                        has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays()),
+                flag(changes, SEARCH_IN_CONTENTS).orElse(searchesContents));
     }
 
     /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
@@ -91,7 +95,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
                 olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
                 isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores,
-                allowsPublicBuckets, maxRetentionDays, links);
+                allowsPublicBuckets, maxRetentionDays, links, searchesContents);
     }
 
     /** Whether the document has this member, even if its value is null. */

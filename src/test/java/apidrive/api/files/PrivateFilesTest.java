@@ -90,6 +90,19 @@ class PrivateFilesTest {
     }
 
     @Test
+    void only_its_owner_takes_a_space_out_of_search_in_contents() {
+        String url = "/api/drive/account/spaces/una";
+        TestClient una = invite(admin, "una");
+        assertThat(ada.json("PUT", url, "SearchInContents", false).status()).isEqualTo(404);
+        assertThat(una.ok("GET", url).get("SearchInContents")).contains(true);
+
+        una.ok("PUT", url, "SearchInContents", false);
+        una.ok("PUT", url, "HistoryDays", 40);
+
+        assertThat(una.ok("GET", url).get("SearchInContents")).contains(false);
+    }
+
+    @Test
     void a_private_resumable_upload_continues_at_any_byte() {
         byte[] data = random(150_001);
         TestClient tus = ada.with("Tus-Resumable", "1.0.0").with("Content-Type", "application/offset+octet-stream");

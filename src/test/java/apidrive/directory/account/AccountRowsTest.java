@@ -115,7 +115,7 @@ class AccountRowsTest {
         database.execute("INSERT INTO directory.store (store, name, kind, zone) "
                 + "SELECT gen_random_uuid(), n, 'server', '' FROM generate_series(1, 3) AS n");
         Runnable changes = () -> {
-            new Spaces(runner).configure("ada", new SpaceSettings(5, Optional.empty(), false, false), owner);
+            new Spaces(runner).configure("ada", new SpaceSettings(5, Optional.empty(), false, false, true), owner);
             new StoragePolicies(runner).set("ada", StoragePolicy.DEFAULT, owner);
             accounts.update("ada", new Accounts.Update(Optional.of("Ada"), Optional.empty(), Optional.empty()),
                     asAda);

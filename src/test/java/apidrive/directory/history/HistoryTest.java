@@ -247,7 +247,7 @@ class HistoryTest {
         directory.move(path("folder/moved/"), path("own/moved/"), app, NONE, false);
         putKey("own/moved/a", 5);
         restoreAll();
-        spaces.configure("ada", new SpaceSettings(30, Optional.empty(), false, true), ada);
+        spaces.configure("ada", new SpaceSettings(30, Optional.empty(), false, true, true), ada);
         List.of(1, 2).forEach(size -> putKey("own/b", size));
 
         assertThat(sizes("own/a")).containsExactly(1L);

@@ -47,7 +47,7 @@ public final class PolicyResource {
     static Document changes(Document body) {
         return new Fields(body).only(DrivePolicy.PUBLIC_ACCESS, DrivePolicy.OLDER_PROTOCOLS, DrivePolicy.REGISTRATION,
                 DrivePolicy.DEFAULT_QUOTA, DrivePolicy.PEOPLE_ADD_STORES, DrivePolicy.PUBLIC_BUCKETS,
-                DrivePolicy.MAX_RETENTION_DAYS, DrivePolicy.LINKS_NEED_PASSWORD, DrivePolicy.MAX_LINK_DAYS)
-                .document();
+                DrivePolicy.MAX_RETENTION_DAYS, DrivePolicy.LINKS_NEED_PASSWORD, DrivePolicy.MAX_LINK_DAYS,
+                DrivePolicy.SEARCH_IN_CONTENTS).document();
     }
 }
