@@ -54,13 +54,13 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "apidrive", importOptions = ImportOption.DoNotIncludeTests.class)
 class PackagesTest {
     private static final List<String> TOP_DOWN = List.of("app", "client", "legacy", "api", "http", "drive", "piece",
-            "directory", "object", "cluster", "chunk", "common");
+            "directory", "object", "cluster", "chunk", "parser", "common");
     private static final DescribedPredicate<JavaClass> PROTOCOLS_FOR_FILES =
             resideInAnyPackage(patterns(List.of("api.files", "api.s3", "api.dav", "api.sync", "legacy")))
                     .and(not(resideInAPackage("apidrive.legacy.original")));
 
     @ArchTest
-    static final ArchRule EVERY_CLASS_IS_IN_ONE_OF_THE_TWELVE_PACKAGES = classes()
+    static final ArchRule EVERY_CLASS_IS_IN_ONE_OF_THE_LISTED_PACKAGES = classes()
             .that().doNotHaveSimpleName("package-info").should().resideInAnyPackage(patterns(TOP_DOWN));
 
     @ArchTest

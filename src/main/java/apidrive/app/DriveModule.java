@@ -90,6 +90,7 @@ import apidrive.legacy.sos.Blobs;
 import apidrive.legacy.sos.DownloadProtocol;
 import apidrive.legacy.sos.SosResource;
 import apidrive.legacy.sos.UploadProtocol;
+import apidrive.parser.Parsers;
 
 /** The part of a node that serves files and folders, including the protocols that store files. */
 final class DriveModule implements AutoCloseable {
@@ -107,6 +108,7 @@ final class DriveModule implements AutoCloseable {
     private final List<Protocol> protocols;
     private final Receivers receivers;
     private final WebhookJob webhookJob;
+    private final Parsers parsers = new Parsers();
     private final List<Job> jobs = new ArrayList<>();
 
     /** {@code isReady} is the readiness check of the node. */
@@ -142,7 +144,7 @@ final class DriveModule implements AutoCloseable {
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
-        this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), isReady);
+        this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), parsers, isReady);
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
                 new HifadhiSpace(directory, database, shares), new HifadhiInstances(database), responder,
                 access.authenticator(), capacity),
@@ -221,6 +223,7 @@ final class DriveModule implements AutoCloseable {
         hifadhi.close();
         webhookJob.close();
         receivers.close();
+        parsers.close();
     }
 
     private Protocol s3(Database database, BooleanSupplier isReady) {

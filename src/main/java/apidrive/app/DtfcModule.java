@@ -22,6 +22,7 @@ import apidrive.legacy.dtfc.PeerReader;
 import apidrive.legacy.dtfc.Purge;
 import apidrive.legacy.dtfc.Tombstones;
 import apidrive.legacy.dtfc.UploadHandler;
+import apidrive.parser.Parsers;
 
 /** The part of a node that serves clients of dtfc. */
 final class DtfcModule implements AutoCloseable {
@@ -34,7 +35,7 @@ final class DtfcModule implements AutoCloseable {
 
     /** {@code isReady} is the readiness check of the node. */
     DtfcModule(NodeContext context, StorageModules storage, Drives drives, ClientTraffic traffic,
-            Authenticator authenticator, BooleanSupplier isReady) {
+            Authenticator authenticator, Parsers parsers, BooleanSupplier isReady) {
         NodeConfig config = context.config();
         PeerAddress peerAddresses = storage.network().addresses();
         NodeConfig.Dtfc settings = config.protocols().dtfc();
@@ -43,7 +44,7 @@ final class DtfcModule implements AutoCloseable {
         this.tombstones = new Tombstones(context.directoryDatabase());
         this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
         UploadHandler uploads = new UploadHandler(drives, contents, new CopyRules(settings.copies()), authenticator);
-        DownloadHandler downloads = new DownloadHandler(drives, storage.objects().responder());
+        DownloadHandler downloads = new DownloadHandler(drives, storage.objects().responder(), parsers);
         this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
         PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
                 uploads, contents);

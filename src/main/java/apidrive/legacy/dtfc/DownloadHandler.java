@@ -1,6 +1,5 @@
 package apidrive.legacy.dtfc;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -9,17 +8,19 @@ import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
 import apidrive.object.read.OpenObject;
+import apidrive.parser.Parsers;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Answers reads of files and of their metadata. */
 public final class DownloadHandler {
     private final Drives drives;
     private final ObjectResponder responder;
-    private final MediaMetadata media = new MediaMetadata();
+    private final MediaMetadata media;
 
-    public DownloadHandler(Drives drives, ObjectResponder responder) {
+    public DownloadHandler(Drives drives, ObjectResponder responder, Parsers parsers) {
         this.drives = drives;
         this.responder = responder;
+        this.media = new MediaMetadata(parsers);
     }
 
     /** Returns the answer to a GET or HEAD. */
@@ -30,7 +31,7 @@ public final class DownloadHandler {
     }
 
     /** Returns the metadata in the file; empty if it cannot be read. Throws what a retrieval throws. */
-    Optional<Map<String, Object>> metadata(DtfcFile file) throws IOException {
+    Optional<Map<String, Object>> metadata(DtfcFile file) {
         return media.of(open(file), file.fileName());
     }
 

@@ -14,6 +14,10 @@ import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.PUT;
 
 /** The routes of dtfc: {@code PUT /{name}}, {@code GET|HEAD|DELETE /{sha512}[/option]}, and two pages. */
 public final class DtfcProtocol implements Protocol {
@@ -136,8 +140,7 @@ public final class DtfcProtocol implements Protocol {
     }
 
     /** {@code fallback} finds bytes that no node has. */
-    private Answer read(DtfcPath target, HttpServletRequest request, Function<String, Optional<DtfcFile>> fallback)
-            throws IOException {
+    private Answer read(DtfcPath target, HttpServletRequest request, Function<String, Optional<DtfcFile>> fallback) {
         if (target.sha512().isEmpty()) {
             Optional<DtfcFile> named = target.has(LOOK_UP) ? files.findByName(target.first(), uploads.caller(request))
                     : Optional.empty();

@@ -1,14 +1,18 @@
 package apidrive.object.read;
 
+import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.Digest;
 import apidrive.object.ContentKey;
+import apidrive.parser.FileSource;
 
 /** An object that was found. Gives access to its metadata and bytes. */
 public final class OpenObject {
@@ -77,6 +81,18 @@ public final class OpenObject {
     public RangeReader openRange(long from, long to) {
         reportRead();
         return ranges.open(from, to);
+    }
+
+    /** Returns the bytes for a parser process. Counts as one read, however many ranges the process asks for. */
+    public FileSource source() {
+        reportRead();
+        return new FileSource(object.size(), (from, to) -> {
+            ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(to - from));
+            try (RangeReader range = ranges.open(from, to)) {
+                Stream.generate(range::next).takeWhile(Objects::nonNull).forEachOrdered(bytes::put);
+            }
+            return bytes.array();
+        });
     }
 
     StoredBytes bytes() {

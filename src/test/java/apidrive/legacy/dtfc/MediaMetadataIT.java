@@ -12,9 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +31,6 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the metadata of files, including malicious ones. */
 class MediaMetadataIT {
@@ -128,17 +124,10 @@ class MediaMetadataIT {
     @Test
     void a_decompression_bomb_harms_only_the_probe_process() throws Exception {
         String hash = put("/bomb.png", bomb());
-        long before = tempFolders();
         Reply answer = probe(hash);
         assertThat(answer.status()).isIn(200, 422);
         assertThat(answer.bytes().length).isLessThan(100_000);
-        assertThat(tempFolders()).isEqualTo(before);
         assertThat(web.get("/" + hash).status()).isEqualTo(200);
-    }
-
-    @Test
-    void a_probe_that_times_out_yields_no_metadata(@TempDir Path folder) throws Exception {
-        assertThat(MediaMetadata.run(folder, folder.resolve("file"), "a.png", Duration.ofMillis(5))).isEmpty();
     }
 
     @Test
@@ -156,14 +145,6 @@ class MediaMetadataIT {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.bytes().length).isLessThan(100_000);
         assertThat(metadata(answer).members()).isNotEmpty();
-    }
-
-    /** Counts the temporary folders of probe processes. */
-    private static long tempFolders() throws IOException {
-        try (var files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-            return files.filter(file ->
-                    file.getFileName().toString().startsWith(MediaMetadata.folderPrefix())).count();
-        }
     }
 
     private static String put(String path, byte[] data) {

@@ -1,0 +1,109 @@
+package apidrive.parser;
+
+import static apidrive.common.problem.Problem.BUSY;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.Client;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The parser processes of a node, which start when they are needed. Requests and jobs have separate queues, so a job
+ * never makes a person wait. Thread-safe.
+ */
+public final class Parsers implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Parsers.class);
+    private static final int PROCESSES_FOR_REQUESTS = 2;
+    private static final int PROCESSES_FOR_JOBS = 1;
+    private static final int MAX_FILES_PER_PROCESS = 2_000;  // the caches of libraries only grow
+    private static final String TOO_MANY = "too many files are waiting to be read";
+
+    private final ParserLimits limits;
+    private final Bulkhead requests = new Bulkhead(PROCESSES_FOR_REQUESTS, TOO_MANY);
+    private final Bulkhead jobs = new Bulkhead(PROCESSES_FOR_JOBS, TOO_MANY);
+    private final Deque<ParserProcess> idle = new ConcurrentLinkedDeque<>();  // the most recently used first
+    private final List<ParserProcess> started = new ArrayList<>();
+    private boolean isClosed;
+
+    public Parsers() {
+        this(ParserLimits.DEFAULT);
+    }
+
+    Parsers(ParserLimits limits) {
+        this.limits = limits;
+    }
+
+    /**
+     * Runs a task in a parser process. The result is as untrusted as the file. Unchecked exceptions are temporary
+     * failures: BUSY, and what {@code file} throws. A thread without a {@link Client} counts as a job.
+     *
+     * @param argument for the task, at most 20,000 characters
+     * @throws UnreadableFile if the file is damaged, exceeds a limit, or is refused by the task
+     */
+    public byte[] run(Class<? extends ParserTask> task, String argument, FileSource file) throws UnreadableFile {
+        Bulkhead.Permit permit = (Client.current().isPresent() ? requests : jobs).acquire();
+        try (permit) {
+            return runInAnyProcess(task, argument, file);
+        } catch (UnreadableFile e) {
+            throw e;
+        } catch (ParserProcess.Crash e) {
+            throw UnreadableFile.tooComplex();
+        } catch (IOException e) {
+            LOG.warn("parser process failed task={} reason={}", task.getSimpleName(), e.toString());
+            throw BUSY.because("the server cannot read this file at the moment", e);
+        }
+    }
+
+    /** Kills all processes. Running and later calls fail with BUSY. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        started.forEach(ParserProcess::close);
+    }
+
+    private byte[] runInAnyProcess(Class<? extends ParserTask> task, String argument, FileSource file)
+            throws IOException {
+        idle.removeIf(process -> !process.isAlive());
+        ParserProcess used = idle.poll();
+        if (used != null) {
+            try {
+                return runIn(used, task, argument, file);
+            } catch (UnreadableFile | InterruptedIOException e) {
+                throw e;
+            } catch (IOException e) {  // earlier files may have filled its memory, or its idle time has just ended
+                LOG.debug("repeating a task in a new parser process reason={}", e.toString());
+            }
+        }
+        return runIn(start(task), task, argument, file);
+    }
+
+    private byte[] runIn(ParserProcess process, Class<? extends ParserTask> task, String argument, FileSource file)
+            throws IOException {
+        try {
+            return process.run(task, argument, file);
+        } finally {
+            if (process.isAlive() && process.files() < MAX_FILES_PER_PROCESS) {
+                idle.push(process);
+            } else {
+                process.close();
+            }
+        }
+    }
+
+    private synchronized ParserProcess start(Class<? extends ParserTask> task) throws IOException {
+        if (isClosed) {
+            throw BUSY.because("the node is stopping");
+        }
+        started.removeIf(process -> !process.isAlive());
+        ParserProcess process = new ParserProcess(task, limits);
+        started.add(process);
+        return process;
+    }
+}
