@@ -53,6 +53,6 @@ CREATE TABLE directory.favourite (
     PRIMARY KEY (account, entry)
 );
 
-COMMENT ON TABLE directory.favourite IS 'One row per file or folder that a person has marked in a sync app';
+COMMENT ON TABLE directory.favourite IS 'One row per file or folder that a person has marked with a star';
 COMMENT ON COLUMN directory.favourite.account IS 'The person';
 COMMENT ON COLUMN directory.favourite.entry IS 'Number of the entry, which may have been deleted';

@@ -23,6 +23,7 @@ import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.MailResource;
 import apidrive.api.admin.drive.SecondFactorAdminResource;
 import apidrive.api.admin.drive.ShareAdminResource;
+import apidrive.api.files.FavouritesResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
 import apidrive.common.config.NodeConfig;
@@ -67,6 +68,7 @@ import apidrive.directory.share.Recipients;
 import apidrive.directory.share.ShareUpdates;
 import apidrive.directory.share.Shares;
 import apidrive.directory.store.Stores;
+import apidrive.directory.sync.Favourites;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.auth.IdentitySource;
 import apidrive.http.auth.NodeSessions;
@@ -203,6 +205,7 @@ final class AccessModule implements AutoCloseable {
                 new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
                 new SearchResource(authenticator, search),
                 new RecentResource(authenticator, new RecentFiles(database)),
+                new FavouritesResource(authenticator, new Favourites(database)),
                 policy.resource(),
                 new LdapResource(new LdapSetup(database, new Providers(database, masterKey), clock)),
                 new AccountAdminResource(accounts, new Members(database), passwords, spaces, policy.stored(),

@@ -1,5 +1,6 @@
 package apidrive.directory.sync;
 
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
@@ -11,10 +12,14 @@ import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathDetails;
 import apidrive.directory.PathLookup;
+import apidrive.directory.listing.Entry;
 import apidrive.directory.right.Caller;
 import com.google.common.collect.Lists;
 
@@ -26,10 +31,21 @@ public final class Favourites {
     /** For one account. A listing reads them all. */
     public static final int MAX_COUNT = 1_000;
 
+    /** Limits the heap that a page takes, because each file comes with its metadata. */
+    private static final int PAGE_ITEMS = 100;
     private static final String ALL = "SELECT entry FROM directory.favourite WHERE account = ? ORDER BY entry";
     private static final String LOCK = "SELECT FROM directory.account WHERE account = ? FOR NO KEY UPDATE";
     private static final String ADD = "INSERT INTO directory.favourite (account, entry) VALUES (?, ?)";
     private static final String REMOVE = "DELETE FROM directory.favourite WHERE account = ? AND entry = ANY (?)";
+
+    /** A marked file or folder at its present path. */
+    public record Favourite(FilePath path, Entry entry) {
+        private static Favourite of(PathDetails details) {
+            PathLookup.Found found = details.state().found();
+            return new Favourite(found.path(), new Entry(found.last(), found.path().name(), details.storedAt(),
+                    details.state().version(), details.shownTotal()));
+        }
+    }
 
     private final Database database;
 
@@ -40,6 +56,29 @@ public final class Favourites {
     /** Returns the numbers, ascending. They include entries that are gone, or that the caller may no longer see. */
     public List<Long> ids(Caller caller) {
         return database.rows(ALL, row -> row.getLong(1), caller.account().orElseThrow());
+    }
+
+    /** Returns a page of the favourites that the caller may see now, with numbers above {@code after}, ascending. */
+    public Page<Favourite> page(Caller caller, long after) {
+        List<Long> ids = ids(caller).stream().filter(id -> id > after).toList();
+        return database.inSnapshot(connection -> {
+            PageBuilder<Favourite> page = new PageBuilder<>(PageLimit.ofAnswer(PAGE_ITEMS),
+                    favourite -> favourite.path().pageBytes() + favourite.entry().textBytes());
+            for (List<Long> batch : Lists.partition(ids, PathDetails.BATCH)) {
+                PathDetails.findByIds(connection, batch, caller).stream().map(Favourite::of).forEach(page::add);
+                if (page.isComplete()) {
+                    break;
+                }
+            }
+            return page.page();
+        });
+    }
+
+    /** Marks or unmarks the entry with this number. Throws like {@link #set(FilePath, Caller, boolean)}. */
+    public void set(long id, Caller caller, boolean isFavourite) {
+        PathDetails visible = database.inSnapshot(connection -> PathDetails.findByIds(connection, List.of(id), caller))
+                .stream().findAny().orElseThrow(() -> FILE_NOT_FOUND.because("no file or folder has this id"));
+        set(visible.state().found().path(), caller, isFavourite);
     }
 
     /**

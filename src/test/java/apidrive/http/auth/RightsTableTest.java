@@ -136,6 +136,7 @@ class RightsTableTest {
             account | GET shares/rules, PATCH shares/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
+            account | GET favourites, GET favourites/ids, PUT favourites/{id}, DELETE favourites/{id}
             account | GET recent, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key
             session | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}

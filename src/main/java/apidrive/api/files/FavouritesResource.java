@@ -1,0 +1,76 @@
+package apidrive.api.files;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.right.Caller;
+import apidrive.directory.sync.Favourites;
+import apidrive.http.auth.Authenticator;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
+/** Lists, adds and removes the favourites of an account. */
+@Path("/api/drive/favourites")
+@Produces(Format.JSON_TYPE)
+public final class FavouritesResource {
+    private static final int MAX_RUNNING = 2;  // each keeps a processor of the database busy
+
+    private final Authenticator authenticator;
+    private final Favourites favourites;
+    private final Bulkhead limit = new Bulkhead(MAX_RUNNING, "too many lists of favourites are waiting");
+
+    public FavouritesResource(Authenticator authenticator, Favourites favourites) {
+        this.authenticator = authenticator;
+        this.favourites = favourites;
+    }
+
+    @GET
+    public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request) {
+        Caller caller = requireAccount(request);
+        long afterId = FileRequest.number("after", after, Long.MAX_VALUE);
+        return FileDocuments.page(limit.run(() -> favourites.page(caller, afterId)),
+                one -> FileDocuments.entry(one.entry(), one.path()), one -> one.entry().id());
+    }
+
+    /** Lets a client mark the favourites in any listing. It is cheap, because it looks up no path. */
+    @GET
+    @Path("ids")
+    public Document ids(@Context HttpServletRequest request) {
+        return new Document().with("Ids",
+                favourites.ids(requireAccount(request)).stream().map(Object::toString).toList());
+    }
+
+    @PUT
+    @Path("{id}")
+    public void add(@PathParam("id") String id, @Context HttpServletRequest request) {
+        set(requireAccount(request), id, true);
+    }
+
+    @DELETE
+    @Path("{id}")
+    public void remove(@PathParam("id") String id, @Context HttpServletRequest request) {
+        set(requireAccount(request), id, false);
+    }
+
+    private void set(Caller caller, String id, boolean isFavourite) {
+        favourites.set(FileRequest.number("id", id, Long.MAX_VALUE), caller, isFavourite);
+    }
+
+    private Caller requireAccount(HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request);
+        if (caller.account().isEmpty()) {
+            throw FORBIDDEN.because("only an account has favourites");
+        }
+        return caller;
+    }
+}
