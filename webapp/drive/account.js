@@ -9,11 +9,12 @@ export const PUBLIC = 'public';
 
 /** `shares` are in the spaces of the account, `received` in those of others. */
 export const account = { name: null, isAdministrator: false, isDrivePrivate: false, spaces: [], shares: [],
-  received: [] };
+  received: [], favouriteIds: new Set() };
 
 export async function loadAccount() {
-  const [{ Spaces }, shares, received] = await Promise.all([send('GET', drive('account')), allShares('shares'),
-    allShares('shares/received'), loadKeys()]);
+  const [{ Spaces }, shares, received, { Ids }] = await Promise.all([send('GET', drive('account')),
+    allShares('shares'), allShares('shares/received'), send('GET', drive('favourites/ids')), loadKeys()]);
+  account.favouriteIds = new Set(Ids);
   account.spaces = Spaces;
   account.shares = shares.filter((share) => !share.IsInTrash);
   account.received = received.filter((share) => !share.IsInTrash);
@@ -48,6 +49,12 @@ export const contains = (outer, item) => outer.Space === item.Space
 export const may = (right, item) => (isViewer(item) ? ['see', 'read'].includes(right) : !isReceived(item))
   || item.Rights?.includes(right)
   || account.received.some((share) => contains(share, item) && share.Rights.includes(right));
+
+export const mayMove = (item) => item.Path !== '' && !item.at
+  && ['read', 'change', 'delete'].every((right) => may(right, item));
+
+/** Whether items can be moved or copied into the folder. */
+export const takesFiles = (folder) => may('see', folder) && may('add', folder);
 
 /** The top folders of the account, of its groups and, unless the drive is private, of the public space. */
 export const topFolders = () => [account.name, ...account.spaces.filter((space) => space.IsGroup)

@@ -4,14 +4,17 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { toast } from '../shared/toast.js';
-import { foldersAbove, isSame, may, mayPurge, mayRewind, mayShare } from './account.js';
+import { foldersAbove, isSame, may, mayMove, mayPurge, mayRewind, mayShare } from './account.js';
 import { openActivity } from './activity.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
-import { copy, deleteForever, move, rename, restore, share, trash } from './changes.js';
+import {
+  addFavourites, copy, deleteForever, move, removeFavourites, rename, restore, share, trash,
+} from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { openDetails } from './details.js';
 import { saveDecrypted } from './encrypted.js';
+import { isFavourite, mayMark } from './favourites.js';
 import { openRewind } from './rewind/dialog.js';
 
 /** Returns groups of {label, icon, run, shortcut, isMenuOnly} for one or more items of a view. */
@@ -30,18 +33,19 @@ export function actionsFor(items, view) {
     return [[!items.some(isFolder) && { label: 'Download', icon: 'download', run: () => saveEach(items) }, rewind]
       .filter(Boolean)];
   }
-  const allow = (...rights) => items.every((item) => item.Path !== '' && rights.every((right) => may(right, item)));
+  const allow = (right) => items.every((item) => item.Path !== '' && may(right, item));
   const isOneDownload = items.every((item) => may('read', item) && isSame(parentOf(item), parentOf(first)));
   const save = isEncrypted(first) ? !items.some(isFolder) && saveEach : download; // only the server makes zips
   return [[
     isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
     isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
+    items.every(mayMark) && favouriteAction(items),
     isOne && !view.folder && foldersAbove(first).length > 0
       && { label: 'Show in folder', icon: 'folder', isMenuOnly: true,
         run: () => location.assign(hashInParent(first)) },
   ], [
     isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
-    allow('read', 'change', 'delete') && { label: 'Move', icon: 'move', run: () => move(items) },
+    items.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(items) },
     allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },
     isOne && { label: first.Kind === 'file' ? 'Details and versions' : 'Details', icon: 'info', isMenuOnly: true,
       run: () => openDetails(first) },
@@ -52,6 +56,10 @@ export function actionsFor(items, view) {
     allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
   ]].map((group) => group.filter(Boolean));
 }
+
+const favouriteAction = (items) => ({ icon: 'star', isMenuOnly: true, ...items.every(isFavourite)
+  ? { label: 'Remove from favourites', run: () => removeFavourites(items) }
+  : { label: 'Add to favourites', run: () => addFavourites(items) } });
 
 async function saveEach(files) {
   for (const file of files) {

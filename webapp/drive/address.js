@@ -1,6 +1,6 @@
 // The URL fragment names a view, and may name a file in it that is open or has the focus:
 // #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared
-// #recent   #trash   #trash/family   #trash/family/ID-OF-A-GROUP   #past/TIME/mara/Photos/
+// #recent   #favourites   #trash   #trash/family   #trash/family/ID-OF-A-GROUP   #past/TIME/mara/Photos/
 
 import { encodePath } from '../shared/http.js';
 
@@ -13,6 +13,12 @@ export function currentAddress() {
 }
 
 export const folderHash = ({ Space, Path, at }) => `#${encodePath(`${at ? `past/${at}` : 'files'}/${Space}/${Path}`)}`;
+
+/** Returns the folder whose present contents an address shows; null for other views and for open files. */
+export function folderOfHash(hash) {
+  const match = /^#files\/([^/]+)\/([^?]*)$/.exec(hash);
+  return match && { Space: decode(match[1]), Path: decode(match[2]) };
+}
 
 export const trashHash = ({ Space, Group }) => `#trash/${encodePath(Space)}${Group ? `/${Group}` : ''}`;
 

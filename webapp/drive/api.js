@@ -1,14 +1,14 @@
 // Requests for files and folders. An item is an entry of a listing with its Space and Path, and a `key` that is
 // unique in its view. An item with `at` stands for the file or folder as it was at that time.
 
-import { isFolder, urlOf } from '../shared/shares.js';
+import { isFolder, nameOf, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { drive, encodePath, send } from '../shared/http.js';
 import { isFragile } from '../shared/names.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
 import { hasThumbnail } from '../shared/thumbnails.js';
-import { isEncrypted } from './crypto/keyring.js';
+import { isEncrypted, stateOf } from './crypto/keyring.js';
 import { decryptEntries, plainPath, stored } from './encrypted.js';
 
 const FOLDER_PAGE = 10_000; // entries; the most that may be asked for. A page also ends by its size
@@ -62,6 +62,16 @@ export async function listFolder(folder) {
     rememberId(item);
   }
   return { items, Rights, Tag, unreadable: Entries.length - readable.length };
+}
+
+/** Turns entries with Space and Path into the {items, about} of a view. Leaves out those of locked spaces. */
+export async function itemsOfSpaces(entries) {
+  const readable = entries.filter(({ Space }) => ['plain', 'open'].includes(stateOf(Space)));
+  const items = (await Promise.all(readable.map((entry) => decryptEntries(entry, [entry], 'Path')))).flat()
+    .map((item) => ({ ...item, key: `${item.Space}/${item.Path}`, Name: nameOf(item) }));
+  items.forEach(rememberId);
+  return { items: withoutFinderFiles(items),
+    about: readable.length < entries.length && 'Encrypted files appear here once you have unlocked their space.' };
 }
 
 /** Returns {entries, unreadable}; the last counts the paths that cannot be decrypted. */

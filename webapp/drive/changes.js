@@ -11,7 +11,8 @@ import { toast } from '../shared/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
-import { moveWarning } from './move-warning.js';
+import { setFavourite } from './favourites.js';
+import { moveWarning, publicWarning } from './move-warning.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
 import { membersOf } from './trash-groups.js';
@@ -53,12 +54,35 @@ export async function move(items) {
   const warningFor = (target) => moveWarning(items, target);
   const folder = await pickFolder({ title: `Move ${describe(items)}`, label: 'Move here', items, warningFor,
     isAllowed: (target) => !items.some((item) => isSame(parentOf(item), target)) });
-  const moveBack = (moved) => changeEach(moved, (item) => api.move(into(folder, item), item), 'moved back');
   if (folder) {
-    await changeEach(items, (item) => api.move(item, into(folder, item)), `moved to ${describe([folder])}`,
-      items.every((item) => item.Space === folder.Space) && moveBack);
+    await moveInto(items, folder);
   }
 }
+
+/** Moves items that were dragged onto a folder. Asks first if the move has effects that Undo would not reverse. */
+export function moveDropped(items, folder) {
+  const warnings = moveWarning(items, folder);
+  if (warnings.length === 0) {
+    moveInto(items, folder);
+    return;
+  }
+  const dialog = openDialog(`Move ${describe(items)} to ${describe([folder])}?`);
+  dialog.show(form([publicWarning(folder), ...warnings], [button('Cancel', dialog.close), submit('Move')], () => {
+    dialog.close();
+    moveInto(items, folder);
+  }));
+}
+
+function moveInto(items, folder) {
+  const moveBack = (moved) => changeEach(moved, (item) => api.move(into(folder, item), item), 'moved back');
+  return changeEach(items, (item) => api.move(item, into(folder, item)), `moved to ${describe([folder])}`,
+    items.every((item) => item.Space === folder.Space) && moveBack);
+}
+
+export const addFavourites = (items) => changeEach(items, (item) => setFavourite(item, true), 'added to favourites');
+
+export const removeFavourites = (items) => changeEach(items, (item) => setFavourite(item, false),
+  'removed from favourites', addFavourites);
 
 export async function copy(items) {
   const folder = await pickFolder({ title: `Copy ${describe(items)}`, label: 'Copy here', items });

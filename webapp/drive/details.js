@@ -22,6 +22,7 @@ let shown = null;
 let opener = null;
 
 const timeOf = (text) => text && exactTime(text);
+const sizeOf = (item) => (isFolder(item) ? bytes(item.Size) : plural(item.Size, 'byte'));
 const line = (text, note, ...buttons) => el('li', {}, el('span', {}, text, el('small', {}, note)), buttons);
 const copyButton = (label, subject, text) => button(label,
   ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
@@ -116,7 +117,8 @@ function versionList(file, all) {
 
 function about(item) {
   const type = item.MediaType === 'application/octet-stream' ? 'File' : item.MediaType;
-  const facts = { Type: isFolder(item) ? 'Folder' : type, Size: item.Size >= 0 && plural(item.Size, 'byte'),
+  const facts = { Type: isFolder(item) ? 'Folder' : type, Size: item.Size >= 0 && sizeOf(item),
+    Contains: item.Files >= 0 && plural(item.Files, 'file'),
     Changed: timeOf(item.ModifiedAt), Uploaded: timeOf(item.StoredAt), Location: locationOf(item) };
   return [el('h3', {}, 'About'), el('dl', {}, Object.entries(facts).filter(([, value]) => value)
     .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]))];

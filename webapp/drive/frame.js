@@ -82,6 +82,7 @@ function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: l
   const publicFiles = !account.isDrivePrivate && groups.pop();
   return [link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
     link('#recent', 'clock', 'Recent'),
+    link('#favourites', 'star', 'Favourites'),
     link('#received', 'people', 'Shared with me'),
     link('#shared', 'link', 'Shared by me'),
     publicFiles && link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),

@@ -5,12 +5,17 @@ import { count, plural } from '../shared/format.js';
 import { iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
 import { actionsFor } from './actions.js';
+import { startDrag } from './drag.js';
+import { isFavourite } from './favourites.js';
+import { prefersGrid, rememberLayout } from './layout.js';
 import { openMenu } from './menu.js';
 import { RowWindow } from './row-window.js';
 import { columnTitles, itemRow, showProgress, uploadRow } from './rows.js';
 import { sortBy, sorted } from './sorting.js';
 
 const STEPS = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity };
+const GRID_STEPS = { ...STEPS, PageDown: 3, PageUp: -3 };
+const SIDE_STEPS = { ArrowRight: 1, ArrowLeft: -1 };
 const [list, table, columns, body, bar] = ['list', 'files', 'columns', 'file-rows', 'selection']
   .map((id) => document.getElementById(id));
 const rowWindow = new RowWindow(body, { id: rowId, create: createRow, update: updateRow });
@@ -34,7 +39,7 @@ export function showList(next, nextUploads) {
   if (!isSameView) {
     entries = [];
     active = 0;
-    drawColumns();
+    setLayout(prefersGrid(view));
   }
   showUploads(nextUploads);
   select(stillSelected, true);
@@ -63,14 +68,12 @@ export function showUploads(next) {
 
 /** Calls `redraw`, and scrolls so that the row at the top of the screen stays there if rows come or go above it. */
 export function keepScrollPosition(redraw) {
-  const { top, height } = body.getBoundingClientRect();
-  const rowHeight = height / entries.length;
-  const index = Math.floor(-top / rowHeight);
+  const index = rowWindow.topIndex;
   const key = entries[index]?.key;
   const before = scrollY;
   redraw();
   if (indexOf(key) >= 0) {
-    scrollTo(0, before + (indexOf(key) - index) * rowHeight);
+    scrollTo(0, before + rowWindow.offsetOf(indexOf(key)) - rowWindow.offsetOf(index));
   }
 }
 
@@ -102,6 +105,7 @@ export function runShortcut(shortcut) {
 }
 
 const selectedItems = () => items.filter(({ key }) => selectedKeys.has(key));
+const selectionOr = (entry) => (selectedKeys.has(entry.key) ? selectedItems() : [entry]);
 const indexOf = (key) => entries.findIndex((entry) => entry.key === key);
 const activeRow = () => body.querySelector(`[data-index="${active}"]`);
 const rowIndexOf = (event) => Number(event.target.closest('[role=row]').dataset.index);
@@ -118,14 +122,16 @@ function goTo(index) {
 }
 
 function rowId(entry) {
-  return JSON.stringify([view.hash, entry.key,
+  return JSON.stringify([view.hash, entry.key, rowWindow.isGrid,
     entry.upload ? Boolean(entry.stored)
-      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, view.column.text(entry)]]);
+      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, entry.Id, isFavourite(entry),
+        view.column.text(entry)]]);
 }
 
 function createRow(entry) {
   return entry.upload ? uploadRow(entry, (event) => entries[rowIndexOf(event)].upload.cancel())
-    : itemRow(entry, view, { onSelect: toggle, onMenu: (opener) => showMenu([entry], opener) });
+    : itemRow(entry, view,
+      { isGrid: rowWindow.isGrid, onSelect: toggle, onMenu: (opener) => showMenu([entry], opener) });
 }
 
 function updateRow(row, entry, index) {
@@ -143,13 +149,33 @@ function updateRow(row, entry, index) {
 }
 
 function drawColumns() {
-  columns.replaceChildren(...columnTitles(view, { onSelectAll: selectAll, onSort: (column) => {
-    sortBy(column);
-    drawColumns();
-    showList(view, uploads);
-    activate(0);
-    columns.querySelector('[aria-sort] button').focus();
-  } }));
+  columns.replaceChildren(...columnTitles(view,
+    { isGrid: rowWindow.isGrid, onSelectAll: selectAll, onSort: sort, onSwitchLayout: switchLayout }));
+}
+
+function sort(column) {
+  sortBy(column);
+  drawColumns();
+  showList(view, uploads);
+  activate(0);
+  columns.querySelector('[aria-sort] button').focus();
+}
+
+function setLayout(isGrid) {
+  rowWindow.isGrid = isGrid;
+  list.classList.toggle('is-grid', isGrid);
+  drawColumns();
+}
+
+function switchLayout() {
+  const index = rowWindow.topIndex;
+  setLayout(!rowWindow.isGrid);
+  rememberLayout(view, rowWindow.isGrid);
+  showList(view, uploads);
+  if (index > 0) {
+    scrollBy(0, body.getBoundingClientRect().top + rowWindow.offsetOf(index));
+  }
+  columns.querySelector('[data-column=actions] button').focus({ preventScroll: true });
 }
 
 function showMenu(targets, opener, event) {
@@ -193,12 +219,23 @@ function drawBar(selected) {
   replaceIfChanged(document.getElementById('spoken'), text);
 }
 
+/** The number of entries by which a key moves the focus; 0 for other keys. */
+function stepOf(key) {
+  return rowWindow.isGrid ? SIDE_STEPS[key] ?? (GRID_STEPS[key] ?? 0) * rowWindow.columns : STEPS[key] ?? 0;
+}
+
+body.addEventListener('dragstart', (event) => {
+  if (event.target.parentElement === body) { // not selected text
+    activate(rowIndexOf(event));
+    startDrag(event, selectionOr(entries[active]));
+  }
+});
 body.addEventListener('focusin', (event) => activate(rowIndexOf(event)));
 body.addEventListener('keydown', (event) => {
   const from = active;
-  if (event.key in STEPS && !event.altKey) {
+  if (stepOf(event.key) !== 0 && !event.altKey) {
     event.preventDefault();
-    goTo(from + STEPS[event.key]);
+    goTo(from + stepOf(event.key));
     if (event.shiftKey) {
       select(range(from, active), true);
     }
@@ -216,7 +253,7 @@ body.addEventListener('click', (event) => {
 body.addEventListener('contextmenu', (event) => {
   const entry = entries[rowIndexOf(event)];
   const opener = event.target.closest('[role=row]').querySelector('[aria-haspopup]');
-  const show = () => showMenu(selectedKeys.has(entry.key) ? selectedItems() : [entry], opener, event);
+  const show = () => showMenu(selectionOr(entry), opener, event);
   if (opener) {
     event.preventDefault();
     if (event.buttons === 0) {

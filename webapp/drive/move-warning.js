@@ -10,6 +10,9 @@ const MOST_NAMED = 5; // shares, so that the buttons of the dialog stay in view
 const warning = (text) => el('p', { class: 'name-warning' }, text);
 const isValid = ({ EndsAt }) => !EndsAt || Date.parse(EndsAt) > Date.now();
 
+/** Returns false unless the folder is public. */
+export const publicWarning = ({ Space }) => Space === PUBLIC && warning('Everyone can open the files in this folder.');
+
 /** Returns the elements to show before `items` move into `folder`. */
 export function moveWarning(items, folder) {
   const leaving = items.filter((item) => item.Space !== folder.Space);

@@ -5,13 +5,12 @@ import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button, iconButton, openDialog } from '../shared/forms.js';
 import { folderTile, icon } from '../shared/icons.js';
-import { PUBLIC, account, contains, foldersAbove, may, titleOf, topFolders } from './account.js';
+import { account, contains, foldersAbove, takesFiles, titleOf, topFolders } from './account.js';
 import { parentOf } from './address.js';
 import { canTransfer, listFolder } from './api.js';
+import { publicWarning } from './move-warning.js';
 import { askNewFolder } from './name-dialog.js';
 import { byName } from './sorting.js';
-
-const takesFiles = (folder) => may('see', folder) && may('add', folder);
 
 /**
  * Resolves with a folder outside of `items` that passes `isAllowed`, or with null if the user cancels. `warningFor`
@@ -54,8 +53,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
     if (wanted === folder) {
       dialog.show(el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
         [...above, folder].map(titleOf).join(' › ')), el('div', { class: 'choices' }, content),
-      folder.Space === PUBLIC && el('p', { class: 'name-warning' }, 'Everyone can open the files in this folder.'),
-      ...warningFor(folder),
+      publicWarning(folder), ...warningFor(folder),
       buttons(takesFiles(folder) && folder));
     }
   }

@@ -5,19 +5,25 @@ import { el } from '../shared/dom.js';
 import { bytes, date } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
-import { may, mayShare } from './account.js';
+import { may, mayMove, mayShare } from './account.js';
 import { folderHash, previewHash, trashHash } from './address.js';
 import { thumbnailUrl } from './api.js';
 import { restore, share } from './changes.js';
+import { isFavourite } from './favourites.js';
+import { allowsGrid } from './layout.js';
 import { lockTerms } from './object-lock.js';
 import { order } from './sorting.js';
 
-const THUMBNAIL_SIZE = 96; // px
+const LIST_THUMBNAIL = 96; // px
+const GRID_THUMBNAIL = 320; // px
+const RETRY_DELAYS = [2_000, 10_000]; // ms; a busy server refuses thumbnails, and an img element does not learn why
+const touchScreen = matchMedia('(pointer: coarse)'); // a long press opens the menu there, and does not drag
 
 const cell = (column, ...content) => el('div', { role: 'cell', 'data-column': column }, ...content);
 const checkbox = (label, click) => el('label', {}, el('input', { type: 'checkbox', 'aria-label': label, click }));
 
-export function columnTitles(view, { onSort, onSelectAll }) {
+export function columnTitles(view, { isGrid, onSort, onSelectAll, onSwitchLayout }) {
+  const otherLayout = isGrid ? 'list' : 'grid';
   const direction = order.isAscending ? 'ascending' : 'descending';
   const title = (column, content) => el('div', { role: 'columnheader', 'data-column': column,
     'aria-sort': !view.isOrdered && column === order.column && direction }, content);
@@ -26,17 +32,18 @@ export function columnTitles(view, { onSort, onSelectAll }) {
   return [cell('pick', checkbox('Select all', ({ target }) => onSelectAll(target.checked))), sortable('name', 'Name'),
     title('note', view.column.title), view.isTrash ? cell('size') : sortable('size', 'Size'),
     sortable('changed', view.isTrash ? 'Removed' : 'Changed'),
-    title('actions', el('span', { class: 'spoken' }, 'Actions'))];
+    title('actions', [el('span', { class: 'spoken' }, 'Actions'),
+      allowsGrid(view) && iconButton(otherLayout, `Show as ${otherLayout}`, view.title, onSwitchLayout)])];
 }
 
-export function itemRow(item, view, { onSelect, onMenu }) {
+export function itemRow(item, view, { isGrid, onSelect, onMenu }) {
   const note = view.column.text(item);
   const changed = item.ChangedAt ?? item.ModifiedAt;
   const menuButton = iconButton('more', 'Actions', item.Name, () => onMenu(menuButton));
   menuButton.ariaHasPopup = 'menu';
-  return el('div', { role: 'row' },
+  return el('div', { role: 'row', draggable: !view.isTrash && !touchScreen.matches && mayMove(item) && 'true' },
     cell('pick', checkbox(`Select: ${item.Name}`, onSelect)),
-    nameCell(item, view.isTrash ? item.members && trashHash(item) : hashOf(item)),
+    nameCell(item, view.isTrash ? item.members && trashHash(item) : hashOf(item), isGrid),
     cell('note', note ? [view.column.icon && icon(view.column.icon(item)), el('span', { title: note }, note)] : null),
     cell('size', item.Size >= 0 && bytes(item.Size)),
     cell('changed', changed && el('time', { datetime: changed }, date(changed))),
@@ -59,19 +66,27 @@ export function showProgress(row, { sent, size, status, cancel }) {
 
 const hashOf = (item) => (isFolder(item) ? folderHash(item) : may('read', item) && previewHash(item));
 
-function nameCell(item, href) {
+function nameCell(item, href, isGrid = false) {
   const tile = tileOf(item);
-  const thumbnail = href && !isFolder(item) && thumbnailUrl(item, THUMBNAIL_SIZE);
+  const thumbnail = href && !isFolder(item) && thumbnailUrl(item, isGrid ? GRID_THUMBNAIL : LIST_THUMBNAIL);
   if (thumbnail) {
-    tile.append(el('img', { loading: 'lazy', src: thumbnail, alt: '', error: ({ target }) => target.remove(),
-      load: ({ target }) => tile.replaceChildren(target) }));
+    showThumbnail(tile, thumbnail, RETRY_DELAYS);
   }
   return el('div', { role: 'rowheader', 'data-column': 'name' }, tile,
     el(href ? 'a' : 'span', { class: 'file-name', href, title: item.Name, draggable: 'false',
-      'aria-description': isFolder(item) && 'folder' }, item.Name), lockMark(item));
+      'aria-description': isFolder(item) && 'folder' }, item.Name),
+    isFavourite(item) && mark('star', 'Favourite'), lockTerms(item) && mark('lock', `Locked ${lockTerms(item)}`));
 }
 
-function lockMark(item) {
-  const label = lockTerms(item) && `Locked ${lockTerms(item)}`;
-  return label && el('span', { class: 'lock-mark', role: 'img', title: label, 'aria-label': label }, icon('lock'));
+function showThumbnail(tile, src, [delay, ...laterDelays]) {
+  const error = ({ target }) => {
+    target.remove();
+    if (delay) {
+      setTimeout(() => tile.isConnected && showThumbnail(tile, src, laterDelays), delay);
+    }
+  };
+  tile.append(el('img', { loading: 'lazy', src, alt: '', error, load: ({ target }) => tile.replaceChildren(target) }));
 }
+
+const mark = (picture, label) => el('span',
+  { class: `row-mark ${picture}-mark`, role: 'img', title: label, 'aria-label': label }, icon(picture));

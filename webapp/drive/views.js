@@ -14,6 +14,7 @@ import {
 import { parentOf } from './address.js';
 import { cursorOf, info, listFolder, listTrash, rememberId } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
+import { favourites } from './favourites.js';
 import { lockedView } from './locked.js';
 import { recent } from './recent.js';
 import { grouped } from './trash-groups.js';
@@ -44,7 +45,7 @@ const SHARED_BY = {
   title: 'Shared by',
   text: (item) => distinct(account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy)),
 };
-const VIEWS = new Map(Object.entries({ files, past, search, recent, received, shared, trash }));
+const VIEWS = new Map(Object.entries({ files, past, search, recent, favourites, received, shared, trash }));
 
 /** The items of a group have one deleter. */
 function deleterOf(item) {
@@ -161,10 +162,10 @@ async function shared(accountLoaded) {
     empty: ['link', 'You have not shared anything yet', 'Choose “Share” in the menu of a file or folder.'] };
 }
 
-/** One item for each shared file or folder. A file whose size and type cannot be loaded is listed without them. */
+/** One item for each shared file or folder. An item whose size and type cannot be loaded is listed without them. */
 function sharedItems(shares) {
   return Promise.all(Array.from(new Map(shares.map((share) => [keyOf(share), share])), async ([key, share]) => ({
-    MediaType: '', ...!isFolder(share) && await info(share).catch(() => null),
+    MediaType: '', ...await info(share).catch(() => null),
     key, Space: share.Space, Path: share.Path, Name: titleOf(share) })));
 }
 

@@ -1,0 +1,24 @@
+// The files and folders that the account has marked with a star. The sync apps show the same ones.
+
+import { drive, send } from '../shared/http.js';
+import { account, locationOf } from './account.js';
+import { itemsOfSpaces } from './api.js';
+
+export const isFavourite = (item) => account.favouriteIds.has(item.Id);
+
+export const mayMark = (item) => Boolean(item.Id) && item.Path !== '' && !item.at;
+
+export const setFavourite = (item, isMarked) => send(isMarked ? 'PUT' : 'DELETE', drive(`favourites/${item.Id}`));
+
+/** Loads the view of all favourites. */
+export async function favourites(accountLoaded) {
+  const entries = [];
+  for (let after = '0'; after !== null;) {
+    const page = await send('GET', drive(`favourites?after=${after}`));
+    entries.push(...page.Entries);
+    after = page.Next;
+  }
+  await accountLoaded;
+  return { title: 'Favourites', column: { title: 'Location', text: locationOf }, ...await itemsOfSpaces(entries),
+    empty: ['star', 'You have no favourites yet', 'Choose “Add to favourites” in the menu of a file or folder.'] };
+}
