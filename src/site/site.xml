@@ -16,6 +16,7 @@
     </script>]]></head>
     <menu name="Files and links">
       <item name="Web page" href="web-page.html"/>
+      <item name="Previews" href="previews.html"/>
       <item name="Command line" href="command-line.html"/>
       <item name="Sync apps" href="sync-apps.html"/>
       <item name="Moving in" href="moving-in.html"/>

@@ -30,8 +30,13 @@ export function ownState(here, node, drain, mostLeft) {
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
       ['Health', here.Health === 0 ? 'good' : `slow or cut off, ${here.Health} of 8`],
       ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
-      ['System', node.System]]),
+      ['System', node.System], ...node.Converters.map(converter)]),
   ];
+}
+
+function converter({ Program, DebianPackage, Files, IsInstalled }) {
+  return [Program, IsInstalled ? `installed: ${Files} have thumbnails`
+    : `missing: install it for thumbnails of ${Files} (Debian's package ${DebianPackage})`];
 }
 
 function drainProgress(drain, mostLeft) {

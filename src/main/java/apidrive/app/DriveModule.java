@@ -71,10 +71,12 @@ import apidrive.directory.s3.VersionLocks;
 import apidrive.directory.share.EndedSharesJob;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
+import apidrive.directory.thumbnail.ThumbnailCleanupJob;
+import apidrive.directory.thumbnail.ThumbnailStore;
 import apidrive.directory.webhook.BucketNotifications;
 import apidrive.directory.webhook.Webhooks;
 import apidrive.drive.Services;
-import apidrive.drive.Thumbnails;
+import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.webhook.Receivers;
 import apidrive.drive.webhook.WebhookJob;
 import apidrive.http.Drives;
@@ -139,7 +141,7 @@ final class DriveModule implements AutoCloseable {
 
         Shares shares = access.shares(directory, database);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
-                new ZipDownloads(listing, responder), new Thumbnails());
+                new ZipDownloads(listing, responder), thumbnails(database));
         this.handlers = List.of(new FilesHandler(files),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
@@ -224,6 +226,14 @@ final class DriveModule implements AutoCloseable {
         webhookJob.close();
         receivers.close();
         parsers.close();
+    }
+
+    /** Thumbnails get as much room in the directory as small files. */
+    private Thumbnails thumbnails(Database database) {
+        ThumbnailCleanupJob cleanup = new ThumbnailCleanupJob(database, context.directory().connection()::isUp,
+                context.disk()::mayGrow, inline.maxBytes());
+        jobs.add(cleanup);
+        return new Thumbnails(parsers, new ThumbnailStore(database, cleanup, context.clock()));
     }
 
     private Protocol s3(Database database, BooleanSupplier isReady) {

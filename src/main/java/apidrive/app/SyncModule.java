@@ -32,7 +32,7 @@ import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.Favourites;
 import apidrive.directory.sync.Profiles;
 import apidrive.directory.sync.SyncUploads;
-import apidrive.drive.Thumbnails;
+import apidrive.drive.preview.Thumbnails;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Protocol;

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.UnaryOperator;
 import javax.crypto.Cipher;
@@ -13,6 +14,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 import apidrive.common.wire.Digest;
+import com.google.common.hash.Hashing;
 
 /**
  * The key of one private content: AES-256 in counter mode (NIST SP 800-38A §6.5), which preserves the length and
@@ -75,6 +77,22 @@ public final class ContentKey {
     /** Encrypts a whole content. */
     public byte[] encrypt(byte[] plain) {
         return decryption(0).apply(plain);  // in counter mode, both directions are the same
+    }
+
+    /** Encrypts bytes that belong to the content, such as a thumbnail, with a key derived from a random salt. */
+    public byte[] encryptSalted(byte[] plain) {
+        byte[] salt = random().bytes();
+        return ByteBuffer.allocate(BYTES + plain.length).put(salt).put(derive(salt).encrypt(plain)).array();
+    }
+
+    /** Decrypts the result of {@link #encryptSalted}. */
+    public byte[] decryptSalted(byte[] stored) {
+        ContentKey key = derive(Arrays.copyOf(stored, BYTES));
+        return key.decryption(0).apply(Arrays.copyOfRange(stored, BYTES, stored.length));
+    }
+
+    private ContentKey derive(byte[] salt) {
+        return new ContentKey(Hashing.hmacSha256(bytes).hashBytes(salt).asBytes());
     }
 
     private Cipher cipher(long offset) {

@@ -26,7 +26,7 @@ public final class Pictures {
         return ImageIO.read(new ByteArrayInputStream(bytes));
     }
 
-    static byte[] encode(String format, BufferedImage picture) {
+    public static byte[] encode(String format, BufferedImage picture) {
         try (ByteArrayOutputStream bytes = new ByteArrayOutputStream()) {
             ImageIO.write(picture, format, bytes);
             return bytes.toByteArray();

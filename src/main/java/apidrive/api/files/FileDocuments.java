@@ -13,6 +13,7 @@ import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.log.LoggedChange;
+import apidrive.drive.preview.Thumbnails;
 import apidrive.http.MetadataHeaders;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
@@ -52,6 +53,9 @@ public final class FileDocuments {
                 .with("ETag", tag(version)).with("Version", version.number())
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());
         version.object().label().contentEncoding().ifPresent(encoding -> file.with("ContentEncoding", encoding));
+        if (Thumbnails.isLikely(name, version.object())) {
+            file.with("HasThumbnail", true);
+        }
         version.lock().retention().ifPresent(retention -> file.with("RetainUntil", retention.until())
                 .with("RetentionMode", retention.mode().name().toLowerCase(Locale.ROOT)));
         return version.lock().hasLegalHold() ? file.with("HasLegalHold", true) : file;

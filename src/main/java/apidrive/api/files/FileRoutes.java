@@ -19,11 +19,10 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.listing.Listing;
 import apidrive.directory.log.FolderTotal;
-import apidrive.directory.right.Rights;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
-import apidrive.drive.Thumbnail;
-import apidrive.drive.Thumbnails;
+import apidrive.drive.preview.Thumbnail;
+import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
@@ -82,7 +81,7 @@ public abstract class FileRoutes implements Handler {
 
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */
     final Answer thumbnail(FileRequest request, OpenFile file) {
-        Thumbnail thumbnail = parts.thumbnails().of(file.object(), request.number("thumbnail"));
+        Thumbnail thumbnail = parts.thumbnails().of(file, request.number("thumbnail"));
         boolean hasTag = request.text("tag").contains(file.version().object().tag());
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("X-Content-Type-Options", "nosniff")
                 .with("Cache-Control", hasTag ? CACHE_FOR_A_DAY : CACHE_CONTROL);

@@ -12,10 +12,11 @@ import apidrive.common.sql.Sql;
 
 /** Finds the tables of the directory in PostgreSQL's catalog, so that a dump cannot miss a new one. */
 final class DirectoryTables {
-    /** Tables whose rows lose their meaning when the directory goes back in time. No dump has them. */
+    /** Caches, and tables whose rows lose their meaning when the directory goes back in time. No dump has them. */
     private static final Set<String> SHORT_LIVED = Set.of("copy_report", "weak_pin", "full_node",
             "heartbeat", "session", "sign_in_failure", "lock",
-            "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin", "release_count");
+            "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin", "release_count",
+            "thumbnail");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
             "data_fingerprint");

@@ -14,6 +14,7 @@ import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.parser.picture.Converter;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -49,7 +50,10 @@ public final class NodeAdminResource {
                 .with("StartedAt", startedAt)
                 .with("Java", System.getProperty("java.vendor") + " " + System.getProperty("java.version"))
                 .with("System", System.getProperty("os.name") + " " + System.getProperty("os.version") + ", "
-                        + Runtime.getRuntime().availableProcessors() + " processors");
+                        + Runtime.getRuntime().availableProcessors() + " processors")
+                .with("Converters", Arrays.stream(Converter.values()).map(converter -> new Document()
+                        .with("Program", converter.program()).with("DebianPackage", converter.debianPackage())
+                        .with("Files", converter.files()).with("IsInstalled", converter.path().isPresent())).toList());
     }
 
     /** Returns the slot counts, and the chunks and bytes that expire on each day (UTC) unless they are retrieved. */

@@ -17,15 +17,18 @@ import apidrive.directory.dav.Resource;
 import apidrive.directory.right.Right;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.TreeEntry;
-import apidrive.drive.Thumbnail;
-import apidrive.drive.Thumbnails;
+import apidrive.drive.OpenFile;
+import apidrive.drive.preview.Thumbnail;
+import apidrive.drive.preview.Thumbnails;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import apidrive.http.FileUrl;
+import apidrive.legacy.cloudstrype.Route;
+import apidrive.object.read.OpenObject;
 import com.google.common.primitives.Longs;
 
-/** Serves the thumbnails of pictures, by each of the URLs that the apps use. None is cropped: the apps do that. */
+/** Serves the thumbnails of files, by each of the URLs that the apps use. None is cropped: the apps do that. */
 public record Previews(Database database, Drives drives, Thumbnails thumbnails, DeletedFiles trash)
         implements SyncRoutes, PropertySource {
     private static final String BY_ID = "/index.php/core/preview";
@@ -50,8 +53,9 @@ public record Previews(Database database, Drives drives, Thumbnails thumbnails, 
     }
 
     private static boolean isLikely(TreeEntry entry) {
-        return entry.resource().rights().has(Right.READ)
-                && entry.resource().version().map(FileVersion::object).filter(Thumbnails::isLikely).isPresent();
+        Resource file = entry.resource();
+        return file.rights().has(Right.READ) && file.version()
+                .filter(version -> Thumbnails.isLikely(file.path().name(), version.object())).isPresent();
     }
 
     private Answer byId(SyncCall call) {
@@ -103,8 +107,8 @@ public record Previews(Database database, Drives drives, Thumbnails thumbnails, 
         if (Conditions.isNotModified(request.http(), tag)) {
             return Answer.of(304).with("ETag", tag);
         }
-        Thumbnail thumbnail =
-                thumbnails.of(drives.of(request.tree().caller(), request.http()).open(path, version), size);
+        OpenObject object = drives.of(request.tree().caller(), request.http()).open(path, version);
+        Thumbnail thumbnail = thumbnails.of(new OpenFile(version, object), size);
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("ETag", tag)
                 .with("X-Content-Type-Options", "nosniff");
     }

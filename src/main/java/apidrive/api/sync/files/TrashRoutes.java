@@ -24,10 +24,11 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.sync.DeletedFiles;
 import apidrive.directory.sync.DeletedFiles.Deleted;
 import apidrive.drive.Drive;
-import apidrive.drive.Thumbnails;
+import apidrive.drive.preview.Thumbnails;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.HttpDate;
+import apidrive.legacy.cloudstrype.Route;
 import com.google.common.collect.Iterables;
 
 /**
@@ -128,7 +129,8 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
             case "d:getcontenttype" -> file.map(object -> object.label().mediaType());
             case "oc:id", "oc:fileid" -> Optional.of(item.number());
             case "oc:size" -> Optional.of(deleted.bytes());
-            case "nc:has-preview" -> Optional.of(file.filter(Thumbnails::isLikely).isPresent());
+            case "nc:has-preview" ->
+                    Optional.of(file.filter(object -> Thumbnails.isLikely(path.name(), object)).isPresent());
             case "nc:trashbin-filename" -> Optional.of(path.name());
             case "nc:trashbin-original-location" -> request.tree().pathOf(FilePath.parse(path.space(), ""))
                     .map(top -> top + path.withoutSlash());

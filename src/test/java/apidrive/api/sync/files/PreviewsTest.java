@@ -25,7 +25,7 @@ class PreviewsTest extends TwoPeople {
         assertThat(ada.list("", "nc:has-preview"))
                 .containsOnly(entry("a b.jpg", "true"), entry("notes.txt", "false"), entry(teamFolder, "false"));
         assertThat(width(ada, BY_ID + id)).isEqualTo(96);
-        assertThat(width(ada, "/index.php/core/preview.png?file=/a+b.jpg&x=1&y=97")).isEqualTo(640);
+        assertThat(width(ada, "/index.php/core/preview.png?file=/a+b.jpg&x=1&y=97")).isEqualTo(320);
         assertThat(width(ada, "/index.php/apps/files/api/v1/thumbnail/4000/1/a%20b.jpg")).isEqualTo(1_000);
         ada.client().get(BY_ID + id, "If-None-Match", ada.client().get(BY_ID + id).header("ETag")).is(304);
         ada.client().get(BY_ID + text).is(415);

@@ -1,0 +1,78 @@
+package apidrive.directory.thumbnail;
+
+import java.time.InstantSource;
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.FileVersion;
+import apidrive.object.ContentKey;
+import apidrive.parser.UnreadableFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The stored thumbnails, and the reasons why contents have none. It checks no rights. Thread-safe. */
+public final class ThumbnailStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ThumbnailStore.class);
+    private static final int ANY_SIDE = 0;
+    /** A content that was moved is in two spaces, and has the same key in both. */
+    private static final String FIND = """
+            SELECT picture, failure FROM directory.thumbnail
+             WHERE content = ? AND side IN (?, ?) ORDER BY side DESC LIMIT 1""";
+    /** Skips a content that is being deleted. */
+    private static final String INSERT = """
+            INSERT INTO directory.thumbnail (space, content, side, stored_at, picture, failure)
+            SELECT space, content, ?, ?, ?, ? FROM directory.content WHERE content = ?
+             LIMIT 1 FOR KEY SHARE SKIP LOCKED
+                ON CONFLICT DO NOTHING""";
+
+    /** Exactly one of the two is null. */
+    private record Row(byte[] picture, String failure) {
+    }
+
+    private final Database directory;
+    private final ThumbnailCleanupJob room;
+    private final InstantSource clock;
+
+    public ThumbnailStore(Database directory, ThumbnailCleanupJob room, InstantSource clock) {
+        this.directory = directory;
+        this.room = room;
+        this.clock = clock;
+    }
+
+    /** Returns the picture with this maximum side in pixels. If there is none, throws the stored failure, if any. */
+    public Optional<byte[]> find(FileVersion file, int side) throws UnreadableFile {
+        Optional<Row> found = directory.first(FIND, row -> new Row(row.getBytes(1), row.getString(2)), file.content(),
+                side, ANY_SIDE);
+        if (found.map(Row::failure).isPresent()) {
+            throw new UnreadableFile(found.get().failure());
+        }
+        return found.map(Row::picture).map(stored -> key(file).map(key -> key.decryptSalted(stored)).orElse(stored));
+    }
+
+    /** Stores a picture, encrypted if the file is private. Does nothing if there is no room or the database fails. */
+    public void put(FileVersion file, int side, byte[] picture) {
+        byte[] stored = key(file).map(key -> key.encryptSalted(picture)).orElse(picture);
+        if (room.tryAdd(stored.length)) {
+            insert(file, side, new Row(stored, null));
+        }
+    }
+
+    /** Stores why a file has no thumbnail. Does nothing if there is no room or the database fails. */
+    public void putFailure(FileVersion file, UnreadableFile failure) {
+        if (room.tryAdd(0)) {
+            insert(file, ANY_SIDE, new Row(null, failure.getMessage()));
+        }
+    }
+
+    private void insert(FileVersion file, int side, Row row) {
+        try {
+            directory.update(INSERT, side, clock.instant(), row.picture(), row.failure(), file.content());
+        } catch (RuntimeException e) {
+            LOG.info("thumbnail not stored content={} reason={}", file.content(), e.toString());
+        }
+    }
+
+    private static Optional<ContentKey> key(FileVersion file) {
+        return file.encrypted().map(content -> content.encoding().key());
+    }
+}

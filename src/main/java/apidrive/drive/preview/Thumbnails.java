@@ -1,0 +1,97 @@
+package apidrive.drive.preview;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.tree.StoredObject;
+import apidrive.directory.FileVersion;
+import apidrive.directory.thumbnail.ThumbnailStore;
+import apidrive.drive.OpenFile;
+import apidrive.parser.FileSource;
+import apidrive.parser.Parsers;
+import apidrive.parser.UnreadableFile;
+import apidrive.parser.picture.Converter;
+import apidrive.parser.picture.PictureFormat;
+import apidrive.parser.picture.ThumbnailTask;
+
+/** Returns stored thumbnails, and has a parser process make each missing one when it is first needed. Thread-safe. */
+public final class Thumbnails {
+    private static final List<Long> SIZES = List.of(96L, 320L, 640L, 1_280L);
+
+    private final Parsers parsers;
+    private final ThumbnailStore store;
+    /** Requests wait here rather than for a process, so that they find what earlier ones have stored meanwhile. */
+    private final Bulkhead queue = new Bulkhead(Parsers.PROCESSES_FOR_REQUESTS, "too many thumbnails are waiting");
+
+    public Thumbnails(Parsers parsers, ThumbnailStore store) {
+        this.parsers = parsers;
+        this.store = store;
+    }
+
+    /** Whether a file is likely to have a thumbnail, judging by its name, its type and the installed programs. */
+    public static boolean isLikely(String name, StoredObject file) {
+        return file.size() > 0 && file.label().contentEncoding().isEmpty()
+                && PictureFormat.guess(name, file.label().plainType()).filter(PictureFormat::isAvailable).isPresent();
+    }
+
+    /** Returns the smallest size of thumbnails that has this many pixels on a side, or else the largest. */
+    public static long sizeFor(long pixels) {
+        return SIZES.stream().filter(size -> size >= pixels).findFirst().orElse(SIZES.get(SIZES.size() - 1));
+    }
+
+    /**
+     * Returns the thumbnail of a file; opening it has checked rights and the block list. Throws MALFORMED, BUSY, what
+     * a retrieval throws, and UNSUPPORTED_MEDIA_TYPE with a sentence for a person.
+     *
+     * @param size the maximum width and height in pixels
+     */
+    public Thumbnail of(OpenFile file, long size) {
+        if (!SIZES.contains(size)) {
+            throw MALFORMED.because("the size of a thumbnail is one of " + SIZES);
+        }
+        FileSource source = file.object().source();
+        try {
+            Optional<byte[]> stored = store.find(file.version(), (int) size);
+            return stored.isPresent() ? Thumbnail.of(stored.get()) : makeOnce(file.version(), source, (int) size);
+        } catch (UnreadableFile e) {
+            throw UNSUPPORTED_MEDIA_TYPE.because(e.getMessage());
+        }
+    }
+
+    private Thumbnail makeOnce(FileVersion version, FileSource source, int side) throws UnreadableFile {
+        Bulkhead.Permit permit = queue.acquire();
+        try (permit) {
+            Optional<byte[]> stored = store.find(version, side);
+            return stored.isPresent() ? Thumbnail.of(stored.get()) : make(version, source, side);
+        }
+    }
+
+    private Thumbnail make(FileVersion version, FileSource source, int side) throws UnreadableFile {
+        String argument = ThumbnailTask.argument(requireFormat(source), side);
+        try {
+            Thumbnail thumbnail = Thumbnail.of(parsers.run(ThumbnailTask.class, argument, source));
+            store.put(version, side, thumbnail.bytes());
+            return thumbnail;
+        } catch (UnreadableFile e) {
+            store.putFailure(version, e);
+            throw e;
+        }
+    }
+
+    /** These refusals are not stored: they cost little, and a missing program can be installed. */
+    private static PictureFormat requireFormat(FileSource source) {
+        byte[] head = source.ranges().read(0, Math.min(source.size(), PictureFormat.HEAD_BYTES));
+        PictureFormat format = PictureFormat.detect(head).orElseThrow(() -> UNSUPPORTED_MEDIA_TYPE.because(
+                "This file is not a picture, PDF or video in a format that the server knows"));
+        if (!format.isAvailable()) {
+            Converter missing = format.converter().orElseThrow();
+            throw UNSUPPORTED_MEDIA_TYPE.because("The server needs the program " + missing.program() + " to show "
+                    + missing.files());
+        }
+        return format;
+    }
+}
