@@ -97,7 +97,6 @@ CREATE TABLE directory.entry (
     is_explicit boolean          NOT NULL DEFAULT false,
     versioning  text             CHECK (versioning IN ('ENABLED', 'SUSPENDED')),
     is_from_s3  boolean          NOT NULL DEFAULT false,
-    lower_key   text COLLATE "C" NOT NULL GENERATED ALWAYS AS (lower(key)) STORED,
     PRIMARY KEY (entry, space),
     FOREIGN KEY (space, parent) REFERENCES directory.entry (space, entry),
     CHECK ((version IS NULL) = (right(key, 1) = '/')),
@@ -132,7 +131,6 @@ COMMENT ON COLUMN directory.entry.is_explicit IS
     'Whether a client asked for this folder; false: a file, or a folder that was created as a part of a longer path';
 COMMENT ON COLUMN directory.entry.versioning IS 'S3 versioning state, if this folder is a bucket; null: never set';
 COMMENT ON COLUMN directory.entry.is_from_s3 IS 'Whether this folder was created as a bucket through S3';
-COMMENT ON COLUMN directory.entry.lower_key IS 'The key with its ASCII letters in lower case; a search scans it';
 
 -- No foreign key leads to `entry`: a rewind creates a deleted folder again, and names the files that it cannot restore.
 CREATE TABLE directory.place (

@@ -51,7 +51,6 @@ import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.ldap.LdapSetup;
 import apidrive.directory.ldap.LdapSignIn;
 import apidrive.directory.listing.Listing;
-import apidrive.directory.listing.Search;
 import apidrive.directory.log.RecentFiles;
 import apidrive.directory.mail.MailStatus;
 import apidrive.directory.mail.PasswordMail;
@@ -61,6 +60,7 @@ import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.provider.Providers;
 import apidrive.directory.s3.Multiparts;
+import apidrive.directory.search.Search;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.share.OldLinks;
@@ -203,7 +203,7 @@ final class AccessModule implements AutoCloseable {
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
                         new Recipients(database), policies(), config.url(), clock),
                 new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
-                new SearchResource(authenticator, search),
+                new SearchResource(authenticator, search, new Recipients(database)),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 new FavouritesResource(authenticator, new Favourites(database)),
                 policy.resource(),

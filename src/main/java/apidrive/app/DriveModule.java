@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.admin.drive.ChangeLogResource;
 import apidrive.api.admin.drive.FileAdminResource;
+import apidrive.api.admin.drive.SearchIndexResource;
 import apidrive.api.dav.DavMethods;
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.dav.DavQueries;
@@ -68,6 +69,8 @@ import apidrive.directory.s3.Lifecycles;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.VersionLocks;
+import apidrive.directory.search.index.TextIndex;
+import apidrive.directory.search.index.TextSpacesJob;
 import apidrive.directory.share.EndedSharesJob;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
@@ -168,6 +171,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(),
                 capacity::ifComplete)));
         jobs.add(lock.guard(new FoldJob(lock.database())));
+        jobs.add(lock.guard(new TextSpacesJob(lock.database())));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
@@ -207,7 +211,8 @@ final class DriveModule implements AutoCloseable {
         Database database = context.directoryDatabase();
         return Stream.concat(Stream.of(new FileAdminResource(database, directory, listing, audit),
                 new ChangeLogResource(new LogSearch(database)), new HifadhiResource(database),
-                new SosResource(blobs, audit)), dtfc.adminResources(audit)).toList();
+                new SearchIndexResource(new TextIndex(database)), new SosResource(blobs, audit)),
+                dtfc.adminResources(audit)).toList();
     }
 
     /** The protocols of other systems. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
@@ -16,14 +17,20 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.Settings;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
-import apidrive.directory.listing.Search;
+import apidrive.directory.log.Fold;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.KeyListing;
 import apidrive.directory.s3.KeyQuery;
+import apidrive.directory.search.Cursor;
+import apidrive.directory.search.Filter;
+import apidrive.directory.search.Match;
+import apidrive.directory.search.Query;
+import apidrive.directory.search.Search;
+import apidrive.directory.search.words.Terms;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -71,12 +78,13 @@ class CostlyTreesTest {
         createWideFolder("old/" + DEEP + "wide/");
         new Trash(directory, runner).add(path("old/"), ADMIN, Precondition.NONE);
         directory.createFolder(path("new/report/"), ADMIN);
+        Fold.catchUp(runner, "public");
         AtomicLong scans = new AtomicLong();
         Database counted = new Database(database.superuser()).withCheckBeforeCommit(connection -> Sql.each(connection,
                 "SELECT idx_scan FROM pg_stat_xact_all_tables WHERE relname = 'entry'",
                 row -> scans.set(row.getLong(1))));
 
-        assertThat(search(counted).items()).map(Search.Match::path).containsExactly(path("new/report/"));
+        assertThat(search(counted).matches()).map(Match::path).containsExactly(path("new/report/"));
         assertThat(scans).hasValueBetween(1, 3 * FOLDERS);
     }
 
@@ -84,19 +92,22 @@ class CostlyTreesTest {
     void a_search_that_times_out_returns_its_matches_as_incomplete() {
         directory.createFolder(path("report/"), ADMIN);
 
-        Page<Search.Match> found = search(runner.withCheckBeforeCommit(connection -> {
-            TimeLimit.setStatementTimeout(connection, Duration.ofMillis(1));
-            Sql.run(connection, "SELECT pg_sleep(60)");
+        Search.Result found = search(runner.withCheckBeforeCommit(connection -> {
+            if (Sql.first(connection, "SHOW transaction_read_only", row -> row.getBoolean(1)).orElseThrow()) {
+                TimeLimit.setStatementTimeout(connection, Duration.ofMillis(1));
+                Sql.run(connection, "SELECT pg_sleep(60)");
+            }
         }));
 
-        assertThat(found.items()).hasSize(1);
-        assertThat(found.hasMore()).isTrue();
+        assertThat(found.matches()).hasSize(1);
+        assertThat(found.isComplete()).isFalse();
     }
 
-    private Page<Search.Match> search(Database through) {
+    private Search.Result search(Database through) {
         Policies open = new Policies(runner, SmallNetwork.SELF,
                 ConfigReader.read(Settings.of(new Properties(), Map.of())), true);
-        return new Search(through, open).find("report", ADMIN, 50);
+        Query query = new Query(Terms.parse("report"), Set.of(Query.Field.NAMES), Optional.empty(), Filter.NONE);
+        return new Search(through, open).find(query, ADMIN.withSubject(Subjects.EVERYBODY), Cursor.FIRST, 50);
     }
 
     private void createWideFolder(String path) {

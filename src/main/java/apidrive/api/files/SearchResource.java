@@ -1,48 +1,117 @@
 package apidrive.api.files;
 
-import java.util.Optional;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 
-import apidrive.common.sql.Page;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.common.name.FileName;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.listing.Search;
+import apidrive.directory.FilePath;
 import apidrive.directory.right.Caller;
+import apidrive.directory.search.Cursor;
+import apidrive.directory.search.Filter;
+import apidrive.directory.search.Match;
+import apidrive.directory.search.Query;
+import apidrive.directory.search.Search;
+import apidrive.directory.search.index.FileType;
+import apidrive.directory.search.words.Terms;
+import apidrive.directory.share.Recipients;
+import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.UriInfo;
 
-/** Finds files and folders by name. */
+/** Finds files and folders by name and by contents. Parameters and examples: the documentation page "Search". */
 @Path("/api/drive/search")
 @Produces(Format.JSON_TYPE)
 public final class SearchResource {
-    private static final int MAX_LIMIT = 1_000;
+    private static final long DEFAULT_LIMIT = 50;
+    private static final long MAX_LIMIT = 1_000;
+
+    /** The query of the URL. An empty parameter counts as missing, because forms send such. */
+    private record Parameters(UriInfo url) {
+        Optional<String> text(String name) {
+            return Optional.ofNullable(url.getQueryParameters().getFirst(name)).filter(value -> !value.isEmpty());
+        }
+
+        Optional<Instant> time(String name) {
+            return text(name).map(value -> Fields.time(name, value));
+        }
+
+        Optional<Long> number(String name, long max) {
+            return text(name).map(value -> FileRequest.number(name, value, max));
+        }
+    }
 
     private final Authenticator authenticator;
     private final Search search;
+    private final Recipients people;
 
-    public SearchResource(Authenticator authenticator, Search search) {
+    public SearchResource(Authenticator authenticator, Search search, Recipients people) {
         this.authenticator = authenticator;
         this.search = search;
+        this.people = people;
     }
 
     @GET
-    public Document find(@QueryParam("q") @DefaultValue("") String text,
-            @QueryParam("limit") @DefaultValue("50") String limit, @Context HttpServletRequest request) {
+    public Document find(@Context UriInfo url, @Context HttpServletRequest request) {
         Authenticator.admitLimited(request);
         authenticator.requireSignInUnlessPublic(request);
         Caller caller = authenticator.caller(request, Optional.empty());
-        int maxMatches = (int) FileRequest.number("limit", limit, MAX_LIMIT);
-        Page<Search.Match> result = search.find(text, caller, maxMatches);
-        return new Document().with("Entries", result.items().stream().map(SearchResource::describe).toList())
-                .with("IsComplete", !result.hasMore());
+        Parameters given = new Parameters(url);
+        Query query = new Query(Terms.parse(given.text("q").orElse("")),
+                given.text("in").map(SearchResource::fields).orElse(Set.of(Query.Field.values())),
+                given.text("folder").map(SearchResource::folder), filter(given, caller));
+        Search.Result result = search.find(query, caller, given.text("after").map(Cursor::parse).orElse(Cursor.FIRST),
+                (int) Math.max(1, given.number("limit", MAX_LIMIT).orElse(DEFAULT_LIMIT)));
+        return new Document().with("Entries", result.matches().stream().map(SearchResource::describe).toList())
+                .with("Next", result.next().map(Cursor::text).orElse(null)).with("IsComplete", result.isComplete())
+                .with("Contents", result.contents().name().toLowerCase(Locale.ROOT));
     }
 
-    private static Document describe(Search.Match match) {
-        return FileDocuments.entry(match.entry(), match.path());
+    private Filter filter(Parameters given, Caller caller) {
+        return new Filter(given.text("type").map(FileType::parse), given.time("since"), given.time("until"),
+                given.number("minSize", Long.MAX_VALUE), given.number("maxSize", Long.MAX_VALUE),
+                given.text("by").map(name -> person(name, caller)));
+    }
+
+    /** The answer shows whether an account exists, so this needs the same access as the list of people. */
+    private UUID person(String name, Caller caller) {
+        if (caller.account().isEmpty()) {
+            throw FORBIDDEN.because("sign in to search by person");
+        }
+        caller.limit().requireNone();
+        return people.get(name).id();
+    }
+
+    private static Set<Query.Field> fields(String text) {
+        return switch (text) {
+            case "names" -> Set.of(Query.Field.NAMES);
+            case "contents" -> Set.of(Query.Field.CONTENTS);
+            default -> throw MALFORMED.because("in must be names or contents; leave it out for both");
+        };
+    }
+
+    private static FilePath folder(String text) {
+        String[] spaceAndPath = text.split("/", 2);
+        FileName.require(spaceAndPath[0]);
+        return FilePath.parse(spaceAndPath[0], spaceAndPath.length == 1 ? "" : spaceAndPath[1]).asFolder();
+    }
+
+    private static Document describe(Match match) {
+        Document entry = FileDocuments.entry(match.entry(), match.path());
+        match.passage().ifPresent(passage -> entry.with("Passage", passage.parts().stream()
+                .map(part -> new Document().with("Text", part.text()).with("IsMatch", part.isMatch())).toList()));
+        return entry;
     }
 }

@@ -21,7 +21,8 @@ final class DirectoryTables {
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
             "data_fingerprint");
     /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */
-    private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks", "changed_entry", "total");
+    private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks", "changed_entry", "total",
+            "search_name", "text_space", "text_queue", "text_file");
 
     private static final String TABLES = """
             SELECT relname, ARRAY(SELECT parent.relname::text

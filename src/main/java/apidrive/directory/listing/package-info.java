@@ -1,2 +1,2 @@
-/** Reads what people browse: the entries of a folder, the versions of a file, and searches by name. */
+/** Reads what people browse: the entries of a folder, and the versions of a file. */
 package apidrive.directory.listing;

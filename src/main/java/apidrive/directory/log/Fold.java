@@ -13,6 +13,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Action;
+import apidrive.directory.search.index.NameIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,8 +88,13 @@ public final class Fold {
      * committed before the call. The calling method owns the transaction, which must prefer indexes.
      */
     public static boolean run(Connection connection, int space) throws SQLException {
-        Sql.rows(connection, LOCK, row -> row, space);
+        lock(connection, space);
         return run(connection, space, BATCH);
+    }
+
+    /** Waits for a running fold of the space, and makes further ones wait until the transaction ends. */
+    public static void lock(Connection connection, int space) throws SQLException {
+        Sql.rows(connection, LOCK, row -> row, space);
     }
 
     private static boolean run(Connection connection, int space, int batch) throws SQLException {
@@ -106,6 +112,7 @@ public final class Fold {
             Sql.run(connection, PUT_BACK, space, Sql.array(connection, "bigint", taken, entry -> entry));
             return run(connection, space, Math.max(SMALL_BATCH, batch / 10));
         }
+        NameIndex.update(connection, space, entries);
         if (!rows.isEmpty()) {
             Sql.run(connection, SET_POSITIONS, space, Sql.array(connection, "bigint", rows, Row::number),
                     Sql.array(connection, "bigint", rows, row -> row.files(totals.get())), space);

@@ -30,7 +30,7 @@ public final class FoldJob implements Job {
 
     @Override
     public String description() {
-        return "Puts new rows of the log of changes in order, and updates the size and tag of folders";
+        return "Puts new rows of the log of changes in order, and updates the sizes of folders and the index of names";
     }
 
     @Override

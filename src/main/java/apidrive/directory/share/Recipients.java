@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.listing.NamePattern;
 
 /** Finds the people and groups to share with, by what a person types. Case and accents do not count. Thread-safe. */
 public final class Recipients {
@@ -55,7 +54,7 @@ public final class Recipients {
             throw MALFORMED.because("the text to search for must have at most " + MAX_LENGTH + " characters");
         }
         List<String> words = Stream.of(Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll(ACCENTS, "")
-                .strip().split("\\s+")).limit(MAX_WORDS).map(NamePattern::regex).toList();
+                .strip().split("\\s+")).limit(MAX_WORDS).map(Recipients::anyCase).toList();
         return database.autocommit(connection -> Sql.rows(connection, SEARCH, Recipients::recipient,
                 "^" + String.join(" +", words) + "$", Sql.array(connection, "text", words, word -> word),
                 Sql.array(connection, "text", words, word -> " " + word), MAX_FOUND));
@@ -75,6 +74,13 @@ public final class Recipients {
         }
         return named.or(() -> exact.stream().findFirst())
                 .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + text + "'"));
+    }
+
+    /** Returns a regular expression that lists the cases of each letter, so the database's locale does not matter. */
+    private static String anyCase(String text) {
+        return text.codePoints().mapToObj(point -> "[\\U%08X\\U%08X\\U%08X]"
+                .formatted(point, Character.toLowerCase(point), Character.toUpperCase(point)))
+                .collect(Collectors.joining());
     }
 
     private static Recipient recipient(ResultSet row) throws SQLException {

@@ -17,11 +17,11 @@ import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.dav.Resources;
-import apidrive.directory.listing.TreeQuery;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
+import apidrive.directory.search.TreeQuery;
 
 /**
  * The one tree that a sync app shows to a person: their own space, with a folder at its top for each group, and a file

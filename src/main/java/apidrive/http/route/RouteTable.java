@@ -68,7 +68,7 @@ public final class RouteTable {
         /api/admin/directory/switch                 jax-rs    admin    admin    none     no-store directory
         /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
         /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store directory
-        /api/admin/{changes,changes.csv}            jax-rs    admin    admin    none     no-store directory
+        /api/admin/{changes,changes.csv,search}     jax-rs    admin    admin    none     no-store directory
 
         /{admin/*,shared/*,style.css}               page      all      admin    read
         /lib/chart.js                               page      all      admin    read

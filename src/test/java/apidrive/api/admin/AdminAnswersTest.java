@@ -93,7 +93,7 @@ class AdminAnswersTest {
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
                 "network/heal", "shares", "storage", "store-problems", "directory",
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi", "changes",
-                "changes.csv", "ldap", "shares/old-links")) {
+                "changes.csv", "search", "ldap", "shares/old-links")) {
             done(done, admin.get(path));
         }
         done(done, admin.head("events"));

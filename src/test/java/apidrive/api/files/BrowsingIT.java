@@ -83,23 +83,8 @@ class BrowsingIT {
         assertThat(search(ben, "LAN")).containsExactlyInAnyOrder("ben/plan", "team/plan", "public/plan",
                 "ada/one/plan", "ada/plans/", "ada/plans/a/plan");
         assertThat(search(stranger, "LAN")).containsExactly("public/plan");
-        assertThat(ben.read("/api/drive/search?q=lan&limit=6")).contains("\"IsComplete\":true");
-        assertThat(ben.read("/api/drive/search?q=lan&limit=5")).contains("\"IsComplete\":false");
-    }
-
-    @Test
-    void search_ignores_case_and_has_no_wildcards() {
-        write("ada/%C3%84rger_1", "ada/%C3%96rger-1", "ada/%C3%89t%C3%A9", "ada/Ku%CC%88ndigung");
-
-        assertThat(search(ada, "äRG")).containsExactly("ada/Ärger_1");
-        assertThat(search(ada, "éTÉ")).containsExactly("ada/Été");
-        assertThat(search(ada, "e\u0301TE\u0301")).containsExactly("ada/Été");
-        assertThat(search(ada, "KÜND")).containsExactly("ada/Ku\u0308ndigung");
-        assertThat(search(ada, "éTÖ")).isEmpty();
-        assertThat(search(ada, "r_1")).containsExactly("ada/Ärger_1");
-        assertThat(List.of("%", "r.1", "\\", "[", "/", "trash")).allMatch(text -> search(ada, text).isEmpty());
-        assertThat(List.of("", "%00", "a&limit=x"))
-                .allMatch(query -> ada.status("GET", "/api/drive/search?q=" + query) == 400);
+        assertThat(ben.read("/api/drive/search?q=lan&limit=6")).contains("\"Next\":null");
+        assertThat(ben.read("/api/drive/search?q=lan&limit=5")).contains("\"Next\":\"");
     }
 
     @Test

@@ -167,7 +167,7 @@ class WorstTreeIT {
             Reply found = client.get("/api/drive/search?q=item&limit=1000");
 
             assertThat(found.bytes().length).isBetween(PageLimit.ANSWER_BYTES / 4, MAX_PAGE_BYTES);
-            assertThat(found.one("IsComplete")).isEqualTo("false");
+            assertThat(found.text()).contains("\"Next\":\"");
         }
     }
 

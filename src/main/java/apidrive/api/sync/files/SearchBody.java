@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 
 import apidrive.api.dav.Xml;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.listing.Condition;
-import apidrive.directory.listing.Condition.Comparison;
-import apidrive.directory.listing.Condition.Field;
-import apidrive.directory.listing.TreeQuery;
 import apidrive.directory.right.Caller;
+import apidrive.directory.search.Condition;
+import apidrive.directory.search.Condition.Comparison;
+import apidrive.directory.search.Condition.Field;
+import apidrive.directory.search.TreeQuery;
 import apidrive.http.FileUrl;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
@@ -120,13 +120,13 @@ final class SearchBody {
         };
     }
 
-    /** Between the outer percent signs of a name, nothing is a wildcard: the apps send what the user has typed. */
+    /** Between the outer percent signs of a name, the apps send what the user has typed, without escaping it. */
     private Optional<Condition> test(Element operator) {
         String name = Multistatus.name(operator);
         String property = property(operator);
         String literal = Xml.child(operator, "literal").orElseThrow(() -> unknown(operator)).getTextContent();
         return switch (property + " " + name) {
-            case "d:displayname d:like" -> group(CONTAINS, literal).map(Condition::nameContains);
+            case "d:displayname d:like" -> group(CONTAINS, literal).map(Condition::nameMatches);
             case "d:getcontenttype d:like" -> group(STARTS_WITH, literal).map(Condition::typeStartsWith);
             case "d:getcontenttype d:eq" ->
                     Optional.of(literal.equals(FOLDER_TYPE) ? Condition.IS_FOLDER : Condition.typeIs(literal));

@@ -10,9 +10,9 @@ import apidrive.api.sync.SyncRoutes;
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
-import apidrive.directory.listing.Condition;
-import apidrive.directory.listing.Search;
-import apidrive.directory.listing.TreeQuery;
+import apidrive.directory.search.Condition;
+import apidrive.directory.search.Search;
+import apidrive.directory.search.TreeQuery;
 import apidrive.directory.sync.PersonalTree;
 import apidrive.directory.sync.TreeEntry;
 import apidrive.http.Answer;
@@ -44,7 +44,7 @@ public record SearchField(Database database, Search search) implements SyncRoute
         long cursor = SearchBody.count(query.getOrDefault("cursor", "0"));
         long limit = Math.min(MAX_LIMIT, SearchBody.count(query.getOrDefault("limit", "" + MAX_LIMIT)));
         List<Long> ids = search.find(new TreeQuery(tree.tops(""),
-                Condition.nameContains(query.getOrDefault("term", "")),
+                Condition.nameMatches(query.getOrDefault("term", "")),
                 List.of(new TreeQuery.Order(Condition.Field.MODIFIED, true)), cursor, limit));
         List<Document> entries = new ArrayList<>();
         tree.forEachById(ids, entry -> entries.add(describe(entry, call)));

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.directory.listing.Search;
-import apidrive.directory.listing.TreeQuery;
+import apidrive.directory.search.Search;
+import apidrive.directory.search.TreeQuery;
 import apidrive.directory.sync.PersonalTree;
 import apidrive.http.Answer;
 

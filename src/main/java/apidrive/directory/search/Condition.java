@@ -1,22 +1,23 @@
-package apidrive.directory.listing;
+package apidrive.directory.search;
 
-import java.util.List;
+import static apidrive.common.problem.Problem.MALFORMED;
+
 import java.util.UUID;
-import java.util.stream.Stream;
 
 import apidrive.common.name.FileName;
+import apidrive.directory.search.words.Terms;
 
 /** What a file or folder must be like for a {@link TreeQuery} to find it. Immutable. */
 public final class Condition {
-    public static final Condition ANY = new Condition("true", List.of());
-    public static final Condition IS_FOLDER = new Condition("found.version IS NULL", List.of());
+    public static final Condition ANY = new Condition("true");
+    public static final Condition IS_FOLDER = new Condition("found.version IS NULL");
 
     /** A property by which a query compares or orders. Times are whole seconds since 1970, as WebDAV shows them. */
     public enum Field {
         /** The number of the entry. */
         ID("found.entry"),
         /** Only for ordering. */
-        NAME("found.lower_key"),
+        NAME("lower(found.key)"),
         /** In bytes; for a folder, of all files below it. */
         SIZE("""
                 COALESCE((SELECT size FROM directory.content WHERE space = found.space AND content = current.content),
@@ -43,57 +44,53 @@ public final class Condition {
     }
 
     /** An expression on the rows {@code found} of {@code entry} and {@code current} of {@code version}; never null. */
-    final String sql;
-    final List<Object> values;
+    final Fragment fragment;
 
-    private Condition(String sql, List<Object> values) {
-        this.sql = sql;
-        this.values = values;
+    private Condition(String sql, Object... arguments) {
+        this.fragment = Fragment.of(sql, arguments);
     }
 
     /** Compares any field but {@link Field#NAME}. */
     public static Condition compare(Field field, Comparison comparison, long value) {
-        return new Condition(field.sql + " " + comparison.sql + " ?", List.of(value));
+        return new Condition(field.sql + " " + comparison.sql + " ?", value);
     }
 
-    /** Ignores case, and whether Unicode is composed. Throws MALFORMED. */
-    public static Condition nameContains(String text) {
-        NamePattern pattern = NamePattern.of(text);
-        return new Condition("found.lower_key LIKE ANY (?) AND length(substring(rtrim(found.key, '/') FROM ?)) > 0 "
-                + "IS TRUE", List.of(pattern.likePatterns(), pattern.regex()));
+    /** Finds names that match all {@link Terms} of a text. Throws MALFORMED, also if it has none. */
+    public static Condition nameMatches(String text) {
+        Terms terms = Terms.parse(text);
+        if (terms.isEmpty()) {
+            throw MALFORMED.because("give a text to search for");
+        }
+        return new Condition(
+                "(SELECT ? FROM directory.search_name WHERE space = found.space AND entry = found.entry) IS TRUE",
+                NameSource.nameIsLike(terms.likeAllTerms()));
     }
 
     /** Finds files whose media type begins with this text, ignoring case. Throws MALFORMED. */
     public static Condition typeStartsWith(String prefix) {
         FileName.requireCharacters(prefix);
-        return new Condition("starts_with(lower(media_type), lower(?)) IS TRUE", List.of(prefix));
+        return new Condition("starts_with(lower(media_type), lower(?)) IS TRUE", prefix);
     }
 
     /** Finds files with this media type, ignoring case and parameters. Throws MALFORMED. */
     public static Condition typeIs(String type) {
         FileName.requireCharacters(type);
-        return new Condition("lower(split_part(media_type, ';', 1)) = lower(?) IS TRUE", List.of(type));
+        return new Condition("lower(split_part(media_type, ';', 1)) = lower(?) IS TRUE", type);
     }
 
     public static Condition isFavouriteOf(UUID account) {
-        return new Condition("found.entry IN (SELECT entry FROM directory.favourite WHERE account = ?)",
-                List.of(account));
+        return new Condition("found.entry IN (SELECT entry FROM directory.favourite WHERE account = ?)", account);
     }
 
     public Condition and(Condition other) {
-        return join("AND", other);
+        return new Condition("(?) AND (?)", fragment, other.fragment);
     }
 
     public Condition or(Condition other) {
-        return join("OR", other);
+        return new Condition("(?) OR (?)", fragment, other.fragment);
     }
 
     public Condition negate() {
-        return new Condition("NOT (" + sql + ")", values);
-    }
-
-    private Condition join(String operator, Condition other) {
-        return new Condition("(" + sql + ") " + operator + " (" + other.sql + ")",
-                Stream.concat(values.stream(), other.values.stream()).toList());
+        return new Condition("NOT (?)", fragment);
     }
 }

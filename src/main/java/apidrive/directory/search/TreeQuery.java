@@ -1,10 +1,9 @@
-package apidrive.directory.listing;
+package apidrive.directory.search;
 
 import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -48,8 +47,8 @@ public record TreeQuery(List<Top> tops, Condition condition, List<Order> order, 
                    SELECT content, media_type, mtime, stored_at FROM directory.version
                     WHERE space = found.space AND entry = found.entry AND version = found.version
                     LIMIT 1) AS current ON true
-             WHERE found.key NOT IN ('', '/') AND (%s)
-             ORDER BY %s found.entry OFFSET ? LIMIT ?""";
+             WHERE found.key NOT IN ('', '/') AND (?)
+             ORDER BY ? found.entry OFFSET ? LIMIT ?""";
 
     /** One key of the order. */
     public record Order(Condition.Field field, boolean isDescending) {
@@ -60,15 +59,11 @@ public record TreeQuery(List<Top> tops, Condition condition, List<Order> order, 
     }
 
     List<Long> run(Connection connection) throws SQLException {
-        List<Object> values = new ArrayList<>(List.of(Sql.array(connection, "text", tops, Top::space),
-                Sql.array(connection, "bigint", tops, Top::entry)));
-        values.addAll(condition.values);
-        values.addAll(List.of(offset, Math.min(limit, MAX_RESULTS + 1)));
         String keys = order.stream().map(key -> key.field().sql + (key.isDescending() ? " DESC, " : ", "))
                 .collect(Collectors.joining());
-        List<Long> ids = new ArrayList<>();
-        Sql.eachWithoutCaching(connection, MATCHES.formatted(condition.sql, keys), row -> ids.add(row.getLong(1)),
-                values.toArray());
+        List<Long> ids = Fragment.of(MATCHES, Sql.array(connection, "text", tops, Top::space),
+                Sql.array(connection, "bigint", tops, Top::entry), condition.fragment, Fragment.of(keys), offset,
+                Math.min(limit, MAX_RESULTS + 1)).rows(connection, row -> row.getLong(1));
         if (ids.size() > MAX_RESULTS) {
             throw TOO_LARGE.because("the search finds more than " + MAX_RESULTS + " files; ask for fewer at a time");
         }
