@@ -411,6 +411,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- In the browser: previews of Markdown; read from the class path -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>marked</artifactId>
+      <version>18.1.3</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- In the browser: previews of CSV files; read from the class path -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>papaparse</artifactId>
+      <version>5.5.3</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- In the browser: charts; read from the class path -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

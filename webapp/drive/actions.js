@@ -13,6 +13,7 @@ import {
 } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { openDetails } from './details.js';
+import { edit, mayEdit } from './editor/actions.js';
 import { saveDecrypted } from './encrypted.js';
 import { isFavourite, mayMark } from './favourites.js';
 import { openRewind } from './rewind/dialog.js';
@@ -44,6 +45,7 @@ export function actionsFor(items, view) {
       && { label: 'Show in folder', icon: 'folder', isMenuOnly: true,
         run: () => location.assign(hashInParent(first)) },
   ], [
+    isOne && mayEdit(first) && { label: 'Edit', icon: 'edit', isMenuOnly: true, run: () => edit(first) },
     isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
     items.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(items) },
     allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },

@@ -7,7 +7,6 @@ import { drive, encodePath, send } from '../shared/http.js';
 import { isFragile } from '../shared/names.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
-import { hasThumbnail } from '../shared/thumbnails.js';
 import { isEncrypted, stateOf } from './crypto/keyring.js';
 import { decryptEntries, plainPath, stored } from './encrypted.js';
 
@@ -39,7 +38,7 @@ const request = async (method, item, query) => send(method, fileUrl(await stored
 export const canTransfer = (from, to) => from.Space === to.Space || !(isEncrypted(from) || isEncrypted(to));
 
 /** Null if the server makes no thumbnail of this file. */
-export const thumbnailUrl = (file, size) => (!isEncrypted(file) && hasThumbnail(file)
+export const thumbnailUrl = (file, size) => (!isEncrypted(file) && file.HasThumbnail
   ? fileUrl(file, { thumbnail: size, tag: file.ETag.replaceAll('"', '') }) : null);
 
 export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path + name + (asFolder ? '/' : '') });
@@ -82,6 +81,10 @@ export async function listTrash(Space) {
 }
 
 export const info = (file) => request('GET', file, { info: true });
+
+/** Resolves with the file as it is now, with the size and type of its plain bytes. */
+export const currentFile = async (file) => ({ ...file,
+  ...(await decryptEntries(file, [await info(file)], 'Name'))[0] });
 
 /** Resolves with the folder as it is now; if it is gone, with the nearest one above it. */
 export const nearestFolder = ({ Space, Path }) => info({ Space, Path }).then(() => ({ Space, Path }),

@@ -32,7 +32,7 @@ const numberedName = (item, number) => (isFolder(item) ? `${item.Name} (${number
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
 
 /** Makes the page load its view again. The item `focus` then gets the focus. */
-const announceChange = (focus) => dispatchEvent(new CustomEvent('fileschange',
+export const announceChange = (focus) => dispatchEvent(new CustomEvent('fileschange',
   { detail: focus && keyInParent(focus) }));
 
 export async function createFolder(parent) {

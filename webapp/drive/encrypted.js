@@ -5,6 +5,7 @@ import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { bytes, sentence } from '../shared/format.js';
 import { exchange } from '../shared/http.js';
+import { temporaryUrl } from '../shared/preview/source.js';
 import { toast } from '../shared/toast.js';
 import { decrypt, encryptForUpload, plainSize } from './crypto/content.js';
 import { isEncrypted, keyOf } from './crypto/keyring.js';
@@ -73,14 +74,11 @@ export const viewable = (file) => ({ ...file, save: () => saveDecrypted(file), a
     throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. `
       + 'Download it to open it.');
   }
-  const blob = await decrypted(file, file.MediaType, null, signal);
-  signal.throwIfAborted();
-  const url = URL.createObjectURL(blob);
-  signal.addEventListener('abort', () => URL.revokeObjectURL(url));
-  return url;
+  return temporaryUrl(await decrypted(file, file.MediaType, null, signal), signal);
 } });
 
-async function decrypted(file, type, version, signal) {
+/** Downloads and decrypts a file into a Blob of this type. */
+export async function decrypted(file, type, version, signal) {
   const query = new URLSearchParams({ ...version && { version }, ...file.at && { at: file.at } });
   const { body } = await exchange('GET', `${urlOf(await stored(file))}?${query}`);
   return decrypt(keyOf(file), body.pipeThrough(new TransformStream(), { signal }), type);

@@ -17,6 +17,7 @@ import { folderHash, trashHash } from './address.js';
 import { nearestFolder } from './api.js';
 import { createFolder, deleteForever, restore, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
+import { createTextFile } from './editor/actions.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from './menu.js';
 import { setUpNews } from './news.js';
@@ -143,9 +144,20 @@ function folderButtons(currentView, uploads) {
       (current) => openKeys(current, isManager(current) && current.Path === '' && currentView().items.length === 0)),
     may('see', folder) && forFolder('Activity', 'clock', openActivity),
     mayRewind(folder) && forFolder('Rewind', 'rewind', openRewind),
-    may('add', folder) && may('see', folder) && forFolder('New folder', 'newFolder', createFolder),
+    may('add', folder) && may('see', folder) && newButton(currentView),
     may('add', folder) && el('button', { type: 'button', class: items.length > 0 ? 'button primary' : 'button',
       'aria-haspopup': 'menu', click: chooseUpload }, icon('upload'), 'Upload')];
+}
+
+function newButton(currentView) {
+  const opener = terse('New', 'plus', () => {
+    const { folder } = currentView();
+    openMenu(opener, 'New', [[{ label: 'New folder', icon: 'folder', run: () => createFolder(folder) },
+      may('read', folder) && may('change', folder)
+        && { label: 'New text file', icon: 'edit', run: () => createTextFile(folder) }].filter(Boolean)]);
+  });
+  opener.ariaHasPopup = 'menu';
+  return opener;
 }
 
 function placeholder(currentView, uploads) {

@@ -1,6 +1,8 @@
 // Decides whether a folder is a list or a grid. The browser remembers one choice for folders of pictures and one for
 // all others, so it stores no names of folders.
 
+import { kindOf } from '../shared/preview/kinds.js';
+
 const MIN_PICTURES = 4;
 
 /** Other views need their columns. */
@@ -30,8 +32,6 @@ function remembered(view) {
 const storageKey = (view) => (hasMostlyPictures(view) ? 'layout-of-pictures' : 'layout');
 
 function hasMostlyPictures({ items }) {
-  const pictures = items.filter((item) => item.HasThumbnail && isPicture(item)).length;
+  const pictures = items.filter((item) => item.HasThumbnail && ['picture', 'video'].includes(kindOf(item))).length;
   return pictures >= MIN_PICTURES && pictures > items.length / 2;
 }
-
-const isPicture = ({ MediaType, Name }) => /^(image|video)\//.test(MediaType) || /\.hei[cf]$/i.test(Name);

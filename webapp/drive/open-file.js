@@ -1,11 +1,13 @@
 // Keeps the viewer and the address in step, so that an open file can be bookmarked and Back closes it.
 
-import { openViewer } from '../shared/preview.js';
 import { toast } from '../shared/toast.js';
-import { may } from './account.js';
+import { openViewer } from '../shared/viewer.js';
+import { may, mayShare } from './account.js';
 import { currentAddress, previewHash } from './address.js';
-import { fileUrl } from './api.js';
+import { currentFile, fileUrl } from './api.js';
+import { share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
+import { edit, mayEdit } from './editor/actions.js';
 import { viewable } from './encrypted.js';
 import { listedItems, reveal } from './list.js';
 
@@ -27,7 +29,7 @@ export async function openFile(key, cameFromList) {
     return;
   }
   const sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: fileUrl(file, {}) }));
-  const opened = openViewer(sources, index, { onMove: (next) => {
+  const opened = openViewer(sources, index, { actionsFor, onMove: (next) => {
     index = next;
     history.replaceState(null, '', previewHash(files[index]));
   } });
@@ -42,4 +44,15 @@ export async function openFile(key, cameFromList) {
       history.replaceState(null, '', hash);
     }
   }
+}
+
+const actionsFor = (file) => [
+  mayEdit(file) && { label: 'Edit', icon: 'edit', run: () => editAndReload(file) },
+  mayShare(file) && { label: 'Share', icon: 'link', run: () => share(file) },
+].filter(Boolean);
+
+async function editAndReload(file) {
+  await edit(file);
+  Object.assign(file, await currentFile(file).catch(() => null)); // the preview reports a failure
+  viewer?.reload();
 }

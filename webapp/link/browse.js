@@ -16,10 +16,10 @@ import { isFragile } from '../shared/names.js';
 import { empty, head, pageCard, paged, row } from '../shared/parts.js';
 import { bytes, date, plural } from '../shared/format.js';
 import { preview } from '../shared/preview.js';
-import { hasThumbnail } from '../shared/thumbnails.js';
+import { kindOf } from '../shared/preview/kinds.js';
 import { senderField, uploader } from './uploader.js';
 
-const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;
+const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/; // all browsers show these
 const MAX_PICTURE_BYTES = 8_000_000; // of a picture that the grid loads whole because it has no thumbnail
 const REFRESH_DELAY = 300; // ms: uploads that finish together trigger only one refresh
 let album = []; // the links to the pictures of the last folder
@@ -86,7 +86,7 @@ async function listing(source, path, sum) {
     all.push(...entries);
     for (const entry of entries.toSorted((one, other) => isFile(one) - isFile(other))) {
       const place = encodePath(path + entry.Name);
-      if (hasPreviews(source) && PICTURE.test(entry.MediaType)) {
+      if (hasPreviews(source) && isPicture(entry)) {
         pictures.append(el('li', {},
           el('a', { href: `#${place}` }, thumbnail(source.url + place, entry), entry.Name)));
       } else {
@@ -102,8 +102,8 @@ async function listing(source, path, sum) {
 }
 
 function thumbnail(url, entry) {
-  const sources = [hasThumbnail(entry) && `${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
-    entry.Size <= MAX_PICTURE_BYTES && url].filter(Boolean);
+  const sources = [entry.HasThumbnail && `${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
+    PICTURE.test(entry.MediaType) && entry.Size <= MAX_PICTURE_BYTES && url].filter(Boolean);
   if (sources.length === 0) {
     return fileTile(entry.Name);
   }
@@ -200,5 +200,7 @@ const dotted = (...parts) => parts.filter(Boolean).flatMap((part) => [' · ', pa
 const hasPreviews = (source) => source.rights.includes('read') && !source.isCounted;
 
 const hashOf = (path) => `#${encodePath(path)}`;
+
+const isPicture = (entry) => PICTURE.test(entry.MediaType) || (entry.HasThumbnail && kindOf(entry) === 'picture');
 
 const isFile = (entry) => entry.Kind === 'file';

@@ -3,8 +3,8 @@
 import { el } from '../shared/dom.js';
 import { bytes } from '../shared/format.js';
 import { NotFound, address, describe } from '../shared/object.js';
-import { openViewer } from '../shared/preview.js';
 import { Row } from '../shared/transfer/row.js';
+import { openViewer } from '../shared/viewer.js';
 
 const DOWNLOAD_PAUSE_MS = 300; // browsers drop downloads that start too close together
 
@@ -20,7 +20,7 @@ export async function describeAll(ids) {
 
 /** An object in the form that preview.js takes. */
 export const fileOf = ({ name, size, type, encoding, url }) => ({ Name: name ?? 'A file without a name', Size: size,
-  MediaType: type, ContentEncoding: encoding, url });
+  MediaType: type, ContentEncoding: encoding, url, isObject: true });
 
 /** Starts the download of each file that is listed in `list`. */
 export async function downloadAll(list) {

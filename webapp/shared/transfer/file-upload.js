@@ -25,6 +25,8 @@ function dateHeader(file) {
 export class FileUpload {
   /** The ?info of a different file that has the wanted name, if there is one. */
   other = null;
+  /** The ETag of the file once it is stored, if the server reveals it. */
+  storedTag = null;
   #gate = new Gate();
   #item;
   #file; // what the server gets
@@ -133,6 +135,7 @@ export class FileUpload {
       (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
     const file = this.#file;
     if (other?.Size === file.size && other.ETag === `"${await fileDigest(file, this.#gate.signal)}"`) {
+      this.storedTag = other.ETag;
       return true;
     }
     this.other ??= other;
@@ -173,6 +176,9 @@ export class FileUpload {
     }
     if (request.status >= 300) {
       throw httpError(request.status, request.responseText);
+    }
+    if (method === 'PUT') {
+      this.storedTag = request.responseText ? JSON.parse(request.responseText).ETag : null; // proxies alter headers
     }
     return request.responseText;
   }

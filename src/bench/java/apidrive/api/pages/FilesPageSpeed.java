@@ -7,7 +7,10 @@ import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.logging.Level;
 import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
 
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
@@ -33,6 +37,8 @@ import org.openqa.selenium.Keys;
 class FilesPageSpeed {
     private static final int LISTED_FILES = 10_000;
     private static final int UPLOADED_FILES = 1_000;
+    private static final int PHOTOS = 200;
+    private static final int GRID_HEIGHT = 8_000;  // pixels, so that all photos are on the screen
     private static final int FILE_BYTES = 1_024;
     private static final int CLIENTS = 8;
     private static final int WARM_UP = 10;
@@ -44,6 +50,13 @@ class FilesPageSpeed {
             const [hash, rows, done] = arguments, start = performance.now();
             location.hash = hash;
             const check = () => Number(document.getElementById('files').ariaRowCount) === rows + 1
+              ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(check);
+            requestAnimationFrame(check);""";
+    private static final String OPEN_GRID = """
+            const [hash, photos, done] = arguments, start = performance.now();
+            location.hash = hash;
+            const loaded = () => [...document.querySelectorAll('.is-grid img')].filter((one) => one.naturalWidth > 0);
+            const check = () => loaded().length === photos
               ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(check);
             requestAnimationFrame(check);""";
     private static final String SCROLL = """
@@ -73,11 +86,7 @@ class FilesPageSpeed {
             TestClient ada = invite(administrator(node), "ada");
             concurrently(CLIENTS, client -> IntStream.range(0, LISTED_FILES / CLIENTS)
                     .map(file -> ada.write(FILES + "ada/many/" + client + "-" + file + ".txt", "text")).sum());
-            browser.driver.manage().timeouts().scriptTimeout(TIMEOUT);
-            browser.size(1280, 800);
-            browser.open(node.uri("/account/"));
-            browser.find("[name=name]").sendKeys("ada", Keys.TAB, PASSWORD, Keys.ENTER);
-            browser.awaitText("many");
+            signIn(node, browser);
 
             System.out.println("| what | median (lowest–highest) |\n| --- | --- |");
             print("open a folder of 10,000 files, ms", open(browser));
@@ -85,6 +94,51 @@ class FilesPageSpeed {
                     .stream().map(millis -> ((Number) millis).doubleValue()).toList());
             print("upload of 1,000 files, relative to the rate of the client", upload(node, ada, browser));
         }
+    }
+
+    @Test
+    void measureGrid() throws IOException {
+        try (TestNode node = TestNode.startDurable(Map.of());
+                PageBrowser browser = new PageBrowser(folder, Level.OFF)) {
+            TestClient ada = invite(administrator(node), "ada");
+            for (int number = 0; number < PHOTOS; number++) {
+                ada.put(FILES + "ada/photos/" + number + ".jpg", photo(number)).is(201);
+            }
+            signIn(node, browser);
+            browser.size(1280, GRID_HEIGHT);
+
+            print("grid of 200 photos that this browser has shown, ms", openGrid(browser));
+            browser.driver.executeCdpCommand("Network.enable", Map.of());
+            browser.driver.executeCdpCommand("Network.setCacheDisabled", Map.of("cacheDisabled", true));
+            print("the same without the browser's cache, ms", openGrid(browser));
+        }
+    }
+
+    /** Noise, so that its thumbnail is no smaller than that of a real photo. */
+    private static byte[] photo(int seed) throws IOException {
+        BufferedImage image = new BufferedImage(640, 480, BufferedImage.TYPE_INT_RGB);
+        int width = image.getWidth();
+        int height = image.getHeight();
+        image.setRGB(0, 0, width, height, new Random(seed).ints((long) width * height).toArray(), 0, width);
+        ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
+        ImageIO.write(image, "jpeg", jpeg);
+        return jpeg.toByteArray();
+    }
+
+    private static void signIn(TestNode node, PageBrowser browser) {
+        browser.driver.manage().timeouts().scriptTimeout(TIMEOUT);
+        browser.size(1280, 800);
+        browser.open(node.uri("/account/"));
+        browser.find("[name=name]").sendKeys("ada", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.awaitText("1 folder");
+    }
+
+    /** Loads the page anew each time. The first round makes the thumbnails. */
+    private static List<Double> openGrid(PageBrowser browser) {
+        return IntStream.rangeClosed(0, SAMPLES).mapToObj(round -> {
+            browser.open(URI.create(browser.driver.getCurrentUrl()).resolve("/drive/?" + round));
+            return ((Number) browser.driver.executeAsyncScript(OPEN_GRID, "#files/ada/photos/", PHOTOS)).doubleValue();
+        }).toList().subList(1, SAMPLES + 1);
     }
 
     private static List<Double> open(PageBrowser browser) {

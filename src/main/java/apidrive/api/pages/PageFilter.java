@@ -32,6 +32,8 @@ public final class PageFilter extends HttpFilter {
     private static final Map<String, List<String>> LIBRARIES = Map.of(
             "/lib/js-sha256.js", List.of("js-sha256", "build/sha256.min.js"),
             "/lib/chart.js", List.of("chart.js", "dist/chart.umd.min.js"),
+            "/lib/marked.js", List.of("marked", "lib/marked.esm.js"),
+            "/lib/papaparse.js", List.of("papaparse", "papaparse.min.js"),
             // The default build of PDF.js runs only in the very latest browsers.
             "/lib/pdfjs/pdf.mjs", List.of("pdfjs-dist", "legacy/build/pdf.min.mjs"),
             "/lib/pdfjs/pdf.worker.mjs", List.of("pdfjs-dist", "legacy/build/pdf.worker.min.mjs"),
@@ -52,12 +54,12 @@ public final class PageFilter extends HttpFilter {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml",
             "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
-            "bcmap", "application/octet-stream");
+            "bcmap", "application/octet-stream", "png", "image/png", "webmanifest", "application/manifest+json");
     static final Map<String, String> SECURITY_HEADERS = Map.of(
             POLICY,
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "
                     + "media-src 'self' blob:; connect-src 'self' blob:; "  // previews of decrypted files
-                    + "worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
+                    + "worker-src 'self'; font-src 'self'; manifest-src 'self'; frame-ancestors 'none'; "
                     + "base-uri 'none'; form-action 'self'",
             "X-Content-Type-Options", "nosniff",
             "Referrer-Policy", "no-referrer",

@@ -1,14 +1,11 @@
 package apidrive.api.pages;
 
-import static apidrive.testing.TestAccounts.PASSWORD;
-import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -18,43 +15,15 @@ import java.util.zip.ZipFile;
 
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestAccounts;
-import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.interactions.Actions;
 
 /** The Files page, used as a person uses it. Each test has a folder of its own. */
-class DrivePageIT extends PageFixture {
-    private static final String FILES = TestFiles.FILES + "mara/";
+class DrivePageIT extends DrivePageFixture {
     private static final String ODD_NAME = "<img src=x> #1 & 2+?.txt";
-    private static TestClient mara;
-    private static TestClient jonas;
-
-    @BeforeAll
-    static void signInAsANewUser() {
-        TestClient administrator = TestAccounts.administrator(node);
-        mara = invite(administrator, "mara");
-        jonas = invite(administrator, "jonas");
-        administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
-        administrator.status("PUT", "/api/admin/accounts/family/members/mara");
-        browser.size(1280, 900);
-        browser.open(node.uri("/account/"));
-        signIn();
-        browser.awaitText("Upload your first files");
-        browser.screenshot("drive-empty");
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.size(1280, 900);
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4")
-                || warning.contains("Indexing all PDF objects"));
-    }
 
     @Test
     void a_file_with_a_backslash_is_renamed_and_reached_by_its_id() {
@@ -74,6 +43,7 @@ class DrivePageIT extends PageFixture {
     @Test
     void creates_a_folder_and_uploads_renames_moves_and_copies_files() throws IOException {
         open("Work", "draft.txt");
+        browser.click("New");
         browser.click("New folder");
         browser.type("name", "Offers?");
         browser.awaitText("Windows cannot");
@@ -433,26 +403,6 @@ class DrivePageIT extends PageFixture {
         assertThat(browser.driver.switchTo().activeElement().getText()).isEqualTo("Download");
     }
 
-    private static void signIn() {
-        browser.type("name", "mara", Keys.TAB, PASSWORD, Keys.ENTER);
-    }
-
-    /** Writes text files into one of Mara's folders, and opens it. */
-    private static void open(String name, String... files) {
-        for (String file : files) {
-            String path = URLEncoder.encode(file, UTF_8).replace("+", "%20").replace("%2F", "/");
-            assertThat(mara.write(FILES + name + "/" + path, "text of " + file)).isBetween(200, 201);
-        }
-        browser.open(node.uri("/drive/#files/mara/" + name + "/"));
-        browser.await(name, () -> browser.find("h1").getText().equals(name));
-    }
-
-    /** Chooses an action in the menu of a row. */
-    private static void act(String name, String action) {
-        browser.click("Actions: " + name);
-        browser.click(action);
-    }
-
     /** Goes up in the dialog for moving and copying, and opens the top folder of another space. */
     private static void pickTopFolder(int stepsUp, String title) {
         for (int step = 0; step < stepsUp; step++) {
@@ -461,28 +411,6 @@ class DrivePageIT extends PageFixture {
             browser.await("the folder above", () -> !browser.find(".place").equals(place));
         }
         browser.click(title);
-    }
-
-    private static void pressWith(Keys modifier, CharSequence key) {
-        new Actions(browser.driver).keyDown(modifier).sendKeys(key).keyUp(modifier).perform();
-    }
-
-    private static void press(CharSequence... keys) {
-        new Actions(browser.driver).sendKeys(keys).perform();
-    }
-
-    private static List<String> names() {
-        return ((String) browser.driver.executeScript(
-                "return Array.from(document.querySelectorAll('.file-name'), (name) => name.textContent).join('\\n')"))
-                .lines().toList();
-    }
-
-    private static void awaitNames(String... names) {
-        browser.await(() -> List.of(names) + " in: " + browser.text(), () -> names().equals(List.of(names)));
-    }
-
-    private static void awaitScript(String condition) {
-        browser.await(condition, () -> (Boolean) browser.driver.executeScript("return " + condition));
     }
 
     private static void awaitPreviewAndGoOn(String extension, String element, String condition) {

@@ -61,6 +61,7 @@ class EncryptedPagesIT extends PageFixture {
         browser.assertFitsAndIsAccessible("encryption-start");
         String recoveryKey = choosePassword();
         browser.awaitText("Encrypted in your browser");
+        browser.click("New");
         browser.click("New folder");
         browser.type("name", "secret-folder", Keys.ENTER);
         Path large = file("secret-large.bin", (4 << 20) + 1, 1);
@@ -102,6 +103,12 @@ class EncryptedPagesIT extends PageFixture {
                 "return document.querySelector('.file-preview img')?.naturalWidth === 40"));
         browser.click("Next file");
         browser.awaitText("secret-answer");
+        browser.click("Edit");
+        browser.awaitElement(By.tagName("textarea")).sendKeys("secret-edit ");
+        browser.click("Save");
+        browser.awaitText("Saved");
+        browser.click("Close: editor");
+        browser.awaitText("secret-edit secret-answer");
         browser.click("Close");
         act("b.txt", "Delete");
         browser.awaitText("1 folder · 3 files");

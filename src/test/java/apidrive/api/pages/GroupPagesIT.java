@@ -70,7 +70,7 @@ class GroupPagesIT {
         show("/drive/#files/marketing/", "You are a viewer");
         browser.click("Actions: plan.txt");
         browser.awaitText("Download");
-        assertThat(browser.text()).doesNotContain("Upload", "New folder", "Rename", "Move", "Delete", "Rewind",
+        assertThat(browser.text()).doesNotContain("Upload", "New", "Rename", "Move", "Delete", "Rewind",
                 "\nShare\n");
         browser.screenshot("group-viewer");
         show("/account/#storage", "marketing");

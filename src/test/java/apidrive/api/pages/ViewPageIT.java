@@ -113,12 +113,12 @@ class ViewPageIT extends PageFixture {
         browser.click("Download all");
         assertThat(browser.download("Photos.zip")).content(StandardCharsets.ISO_8859_1).contains("sunset.png");
 
-        String webp = FILES + "mara/Photos/tiny.webp";  // the server makes no thumbnails of this type
+        String webp = FILES + "mara/Photos/tiny.webp";
         mara.with("Content-Type", "image/webp")
                 .put(webp, Base64.getDecoder().decode("UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA=="));
         browser.driver.navigate().refresh();
-        browser.await("the picture itself",
-                () -> "1".equals(browser.find("img[src$='tiny.webp']").getDomProperty("naturalWidth")));
+        browser.await("a thumbnail of WebP",
+                () -> "1".equals(browser.find("img[src*='tiny.webp?thumbnail']").getDomProperty("naturalWidth")));
         assertThat(browser.consoleWarnings()).isEmpty();
         mara.delete(webp);
 

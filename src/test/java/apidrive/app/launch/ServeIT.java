@@ -141,7 +141,8 @@ class ServeIT {
     }
 
     private static void assertServesLibraries(URI url) {
-        for (String file : List.of("chart.js", "js-sha256.js", "pdfjs/pdf.mjs", "pdfjs/pdf.worker.mjs",
+        for (String file : List.of("chart.js", "js-sha256.js", "marked.js", "papaparse.js",
+                "pdfjs/pdf.mjs", "pdfjs/pdf.worker.mjs",
                 "pdfjs/standard_fonts/FoxitSerif.pfb", "pdfjs/cmaps/H.bcmap",
                 "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
             assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");

@@ -1,6 +1,6 @@
 // Zooms a picture or the pages of a PDF: by buttons and double click. The mouse drags the visible part.
 
-import { el } from './dom.js';
+import { el } from '../dom.js';
 
 const FACTORS = [1, 1.5, 2, 3, 5, 8]; // times the size that fits
 

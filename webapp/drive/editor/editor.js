@@ -1,0 +1,130 @@
+// Edits a text file in a dialog over the whole page.
+
+import { el } from '../../shared/dom.js';
+import { sentence } from '../../shared/format.js';
+import { button, iconButton, openDialog } from '../../shared/forms.js';
+import { temporaryUrl } from '../../shared/preview/source.js';
+import { account } from '../account.js';
+import { TextFile } from './text-file.js';
+
+/** Opens when it is created. The promise `closed` resolves when the user has left it. */
+export class Editor {
+  #file = null;
+  #saving = Promise.resolve();
+  #lifetime = new AbortController();
+  #name = el('h2');
+  #status = el('small', { role: 'status' }, 'Loading …');
+  #notice = el('div', { class: 'notice', role: 'alert' });
+  #saveButton = el('button', { type: 'button', class: 'button primary', hidden: true, click: () => this.#save() },
+    'Save');
+  // Some browsers send the text to their maker to check its spelling.
+  #area = el('textarea', { 'aria-label': 'Text', spellcheck: 'false', hidden: true, input: () => this.#showState() });
+  #dialog = el('dialog', { class: 'viewer editor', 'aria-label': 'Editor' },
+    el('div', { class: 'viewer-bar' }, el('div', {}, this.#name, this.#status), this.#saveButton,
+      iconButton('remove', 'Close', 'editor', () => this.#closeOrAsk())), this.#notice, this.#area);
+  closed = new Promise((resolve) => {
+    this.#lifetime.signal.addEventListener('abort', resolve);
+  });
+
+  constructor(item) {
+    const { signal } = this.#lifetime;
+    addEventListener('beforeunload', (event) => this.#isChanged && event.preventDefault(), { signal });
+    addEventListener('keydown', (event) => this.#handleKey(event), { signal });
+    this.#dialog.addEventListener('close', () => this.#closeOrAsk(), { signal });
+    this.#name.textContent = item.Name;
+    document.body.append(this.#dialog);
+    this.#dialog.showModal();
+    TextFile.load(item).then((file) => this.#show(file), (failure) => {
+      this.#status.textContent = 'Cannot be edited';
+      this.#notice.textContent = sentence(failure.message);
+    });
+  }
+
+  get #isChanged() {
+    return this.#file !== null && this.#area.value !== this.#file.text;
+  }
+
+  #show(file) {
+    this.#file = file;
+    this.#saveButton.hidden = false;
+    Object.assign(this.#area, { value: file.text, hidden: false, selectionEnd: 0 }).focus();
+    this.#showState();
+  }
+
+  #showState() {
+    this.#name.textContent = this.#file.name;
+    this.#status.textContent = this.#isChanged ? 'Not saved yet' : 'Saved';
+  }
+
+  #handleKey(event) {
+    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 's') {
+      event.preventDefault();
+      this.#save();
+    } else if (event.key === 'Escape' && !event.isComposing && this.#dialog.contains(event.target)) {
+      event.preventDefault();
+      this.#closeOrAsk();
+    }
+  }
+
+  /** Saves one after the other, because each needs the tag that the previous one got. */
+  #save() {
+    this.#saving = this.#saving.then(() => this.#isChanged && !this.#lifetime.signal.aborted && this.#write());
+    return this.#saving;
+  }
+
+  async #write() {
+    this.#status.textContent = 'Saving …';
+    try {
+      const other = await this.#file.save(this.#area.value, ({ waiting }) => {
+        this.#status.textContent = waiting ? `Not saved yet: ${waiting.reason}. Trying again …` : 'Saving …';
+      });
+      this.#notice.textContent = other ? conflictText(other, this.#file.name) : '';
+    } catch (failure) {
+      this.#notice.replaceChildren(`Your text is not saved. ${sentence(failure.message)}`,
+        button('Download my text', () => this.#download()));
+    }
+    this.#showState();
+  }
+
+  #download() {
+    const bytes = new Blob([this.#file.encode(this.#area.value)], { type: 'application/octet-stream' });
+    el('a', { href: temporaryUrl(bytes, this.#lifetime.signal), download: this.#file.name }).click();
+  }
+
+  #closeOrAsk() {
+    if (!this.#isChanged) {
+      this.#close();
+      return;
+    }
+    this.#dialog.showModal(); // the Back gesture of a phone has closed it already
+    const question = openDialog('Save your changes?');
+    const answer = (label, kind, act) => button(label, () => {
+      question.close();
+      act();
+    }, kind);
+    question.show(el('p', {}, `Your changes to “${this.#file.name}” are not saved yet.`),
+      el('div', { class: 'buttons' }, answer('Keep editing', 'quiet', () => this.#area.focus()),
+        answer('Discard', 'danger', () => this.#close()), answer('Save', 'primary', () => this.#saveAndClose())));
+  }
+
+  /** Stays open if there is a notice to read. */
+  async #saveAndClose() {
+    await this.#save();
+    if (!this.#isChanged && !this.#notice.hasChildNodes()) {
+      this.#close();
+    }
+  }
+
+  #close() {
+    this.#file?.cancelSave();
+    this.#lifetime.abort();
+    this.#dialog.close();
+    this.#dialog.remove();
+  }
+}
+
+function conflictText({ ModifiedBy }, copyName) {
+  const cause = ModifiedBy && ModifiedBy !== account.name ? `${ModifiedBy} changed this file too`
+    : 'This file was also changed elsewhere';
+  return `${cause}: both are kept. Your text is saved as “${copyName}”.`;
+}

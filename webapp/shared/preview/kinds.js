@@ -1,0 +1,32 @@
+// Tells the kind of a file from its media type and its name. Clients send many types for the same kind, or none.
+
+const TEXT_TYPE = /^(text\/(?!html|rtf)|application\/(json|xml|(x-)?(yaml|sh|shellscript|javascript)|sql|toml)\b)/i;
+/** The first row that matches applies. Each has a kind, a pattern for types, and extensions. */
+const KINDS = [
+  ['video', /^video\//i, 'mp4 m4v mov webm'],
+  ['audio', /^audio\//i, 'mp3 m4a ogg flac wav'],
+  ['picture', /^image\//i, 'jpg jpeg png gif webp heic heif tif tiff'],
+  ['pdf', /^application\/pdf\b/i, 'pdf'],
+  ['markdown', /^text\/(x-(web-)?)?markdown\b/i, 'md markdown'],
+  ['table', /^text\/(csv|tab-separated-values)\b/i, 'csv tsv'],
+  ['office', /^application\/vnd\.(openxmlformats-officedocument|oasis\.opendocument)\./i,
+    'docx docm xlsx xlsm pptx pptm odt ods odp'],
+  ['text', TEXT_TYPE, 'txt log json xml yml yaml toml ini conf properties sql sh py java js css go rs c h'],
+];
+
+/** Returns undefined for a file of another kind. */
+export function kindOf({ MediaType, Name }) {
+  const extension = /\.(\w+)$/.exec(Name)?.[1].toLowerCase();
+  return KINDS.find(([, type, extensions]) => type.test(MediaType) || extensions.split(' ').includes(extension))?.[0];
+}
+
+export const isText = (file) => ['markdown', 'table', 'text'].includes(kindOf(file));
+
+/** Returns the standard name of the encoding that a media type declares; null if it has none that is known. */
+export function declaredEncoding(mediaType) {
+  try {
+    return new TextDecoder(/;\s*charset="?([^\s;"]+)/i.exec(mediaType)?.[1] ?? '').encoding;
+  } catch {
+    return null;
+  }
+}

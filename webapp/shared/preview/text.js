@@ -1,0 +1,69 @@
+// Shows plain text, and the text that the server finds in an office file.
+
+import { el } from '../dom.js';
+import { declaredEncoding } from './kinds.js';
+import { NoPreview, converted, plainUrl, request } from './source.js';
+
+const MAX_BYTES = 65_536;
+const MAX_OFFICE_CHARACTERS = 200_000; // about 80 pages; the layout of more takes seconds on a phone
+const BYTE_ORDER_MARKS = { 'utf-8': [0xef, 0xbb, 0xbf], 'utf-16le': [0xff, 0xfe], 'utf-16be': [0xfe, 0xff] };
+
+export const cutNote = () => el('p', {}, 'This is only the beginning. Download the file to read all of it.');
+
+/** An element that scrolls, also by keyboard. */
+export const sheet = (tag, kind, content) => el(tag,
+  { class: `text-sheet ${kind}`, tabindex: 0, role: 'region', 'aria-label': 'Text of the file' }, content);
+
+export async function plainText(file, signal) {
+  const { text, isCut } = await readStart(file, MAX_BYTES, signal);
+  return [sheet('pre', 'plain', text), isCut && cutNote()];
+}
+
+export async function officeText(file, signal) {
+  const { Text, IsComplete } = await (await converted(file, 'text', signal)).json();
+  if (Text.trim() === '') {
+    throw new NoPreview('This file has no text to show. Download it to open it.');
+  }
+  return [sheet('div', 'office', Text.slice(0, MAX_OFFICE_CHARACTERS)),
+    IsComplete && Text.length <= MAX_OFFICE_CHARACTERS
+      ? el('p', {}, 'This is only the text, without layout and pictures.') : cutNote()];
+}
+
+/** Decodes the first `limit` bytes of a file. Resolves with {text, isCut}. */
+export async function readStart(file, limit, signal) {
+  // A browser cannot decode a range of an encoded file. The extra byte shows whether the text goes on.
+  const range = file.ContentEncoding ? {} : { Range: `bytes=0-${limit}` };
+  const start = await readBeyond((await request(await plainUrl(file, signal), range, signal)).body, limit);
+  const bytes = new Uint8Array(await start.slice(0, limit).arrayBuffer());
+  const isCut = start.size > limit;
+  return { text: new TextDecoder(encodingOf(bytes, file.MediaType)).decode(bytes, { stream: isCut }), isCut };
+}
+
+function encodingOf(bytes, mediaType) {
+  const marked = Object.keys(BYTE_ORDER_MARKS)
+    .find((encoding) => BYTE_ORDER_MARKS[encoding].every((byte, index) => bytes[index] === byte));
+  return marked ?? declaredEncoding(mediaType) ?? guessEncoding(bytes);
+}
+
+/** A few damaged bytes leave a text UTF-8. Excel and older programs write Windows-1252. */
+function guessEncoding(bytes) {
+  const beyondAscii = new TextDecoder().decode(bytes, { stream: true }).replace(/\p{ASCII}+/gu, '');
+  return beyondAscii.replaceAll('\ufffd', '').length >= beyondAscii.length / 2 ? 'utf-8' : 'windows-1252';
+}
+
+/** Reads a stream into a Blob, and stops as soon as that has more than `limit` bytes. */
+async function readBeyond(stream, limit) {
+  const reader = stream.getReader();
+  const parts = [];
+  let size = 0;
+  while (size <= limit) {
+    const { done, value } = await reader.read();
+    if (done) {
+      break;
+    }
+    parts.push(value);
+    size += value.length;
+  }
+  await reader.cancel();
+  return new Blob(parts);
+}

@@ -1,0 +1,72 @@
+// Shows the previews of files over the whole page. The styles are in preview.css.
+
+import { el } from './dom.js';
+import { bytes, count } from './format.js';
+import { icon } from './icons.js';
+import { preview } from './preview.js';
+import { withQuery } from './preview/source.js';
+
+/**
+ * Shows files[index], and calls `onMove` with each new index. `actionsFor` returns {label, icon, run} for each further
+ * button of a file. Returns {closed, close, reload}.
+ */
+export function openViewer(files, index, { onMove, actionsFor = () => [] } = {}) {
+  let position = index;
+  let stage = el('div');
+  const name = el('h2', { id: 'viewer-name' });
+  const about = el('small');
+  const actions = el('span');
+  const download = el('a', { class: 'button only', title: 'Download', 'aria-label': 'Download', click: (event) => {
+    if (files[position].save) {
+      event.preventDefault();
+      files[position].save();
+    }
+  } }, icon('download'));
+  const show = async () => {
+    const file = files[position];
+    const own = el('div', { class: 'viewer-stage' }, el('p', { class: 'no-preview' }, 'Loading …'));
+    name.textContent = file.Name;
+    about.textContent = bytes(file.Size)
+      + (files.length > 1 ? ` · ${count(position + 1)} of ${count(files.length)}` : '');
+    download.href = file.save ? '#' : withQuery(file.url, 'download');
+    download.download = file.Name;
+    if ([stage, actions].some((part) => part.contains(document.activeElement))) {
+      closeButton.focus();
+    }
+    actions.replaceChildren(...actionsFor(file).map((action) => tool(action.icon, action.label, action.run)));
+    stage.replaceWith(own);
+    stage = own;
+    own.replaceChildren(await preview(file));
+  };
+  const move = (step) => {
+    position = (position + step + files.length) % files.length;
+    show();
+    onMove?.(position);
+  };
+  const keydown = (event) => {
+    const { target } = event;
+    const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    const needsArrows = target.matches('video, audio, input') || target.scrollWidth > target.clientWidth;
+    if (step && files.length > 1 && !needsArrows && !event.altKey && !event.metaKey) {
+      move(step);
+    }
+  };
+  const close = () => dialog.close();
+  const closeButton = tool('remove', 'Close', close);
+  const dialog = el('dialog', { class: 'viewer', 'aria-labelledby': name.id, keydown },
+    el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about), actions,
+      files.length > 1 && el('span', { class: 'viewer-steps' }, tool('left', 'Previous file', () => move(-1)),
+        tool('right', 'Next file', () => move(1))),
+      download, closeButton), stage);
+  const closed = new Promise((resolve) => {
+    dialog.addEventListener('close', resolve);
+  }).then(() => dialog.remove());
+  closeButton.autofocus = true;
+  show();
+  document.body.append(dialog);
+  dialog.showModal();
+  return { closed, close, reload: show };
+}
+
+const tool = (picture, label, click) =>
+  el('button', { type: 'button', class: 'button only', title: label, 'aria-label': label, click }, icon(picture));
