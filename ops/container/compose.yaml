@@ -46,7 +46,8 @@ services:
     tmpfs: ["/tmp"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
-    mem_limit: 2g
+    shm_size: 256m   # for the files of parser processes
+    mem_limit: 3g
     pids_limit: 1024
     stop_grace_period: 45s
     restart: unless-stopped

@@ -18,6 +18,7 @@
  * <li>{@link apidrive.object}: streams as trees of chunks
  * <li>{@link apidrive.cluster}: membership, calls between nodes, replication, repair
  * <li>{@link apidrive.chunk}: this node's chunks in PostgreSQL
+ * <li>{@link apidrive.parser}: child processes that read untrusted files
  * <li>{@link apidrive.common}: ids, formats, errors, SQL, jobs, settings
  * </ul>
  * <h2>Where to look</h2>

@@ -53,7 +53,8 @@ public final class ParserMain {
     }
 
     private void runNextTask() throws IOException, ReflectiveOperationException {
-        ParserTask task = Class.forName(fromNode.readUTF()).asSubclass(ParserTask.class).getConstructor().newInstance();
+        ParserTask task =
+                Class.forName(fromNode.readUTF()).asSubclass(ParserTask.class).getConstructor().newInstance();
         String argument = fromNode.readUTF();
         long size = fromNode.readLong();
         Message.STARTED.writeTo(toNode);

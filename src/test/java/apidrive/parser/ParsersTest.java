@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
+import apidrive.common.batch.FixedClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -53,17 +55,30 @@ class ParsersTest {
                 case "loop" -> Stream.generate(Math::random).anyMatch(number -> number < 0);
                 case "hang" -> new CompletableFuture<>().join();
                 case "long result" -> "x".repeat(MAX_RESULT_BYTES + 1);
-                case "unknown message" -> forge(99);
-                case "read outside" -> forge(Message.READ.ordinal());
+                case "unknown message" -> forge(99, 0);
+                case "read outside" -> forge(Message.READ.ordinal(), -1);
+                case "ask and hang" -> forge(Message.READ.ordinal(), 0) + run(file, "hang").length;
                 default -> throw BUSY.because("a program is missing");
             };
             return result.toString().getBytes(UTF_8);
         }
 
-        private static int forge(int message) throws IOException {
-            new FileOutputStream(FileDescriptor.out).write(ByteBuffer.allocate(9).put((byte) message).putLong(-1)
+        private static int forge(int message, long offset) throws IOException {
+            new FileOutputStream(FileDescriptor.out).write(ByteBuffer.allocate(9).put((byte) message).putLong(offset)
                     .array());
             return message;
+        }
+    }
+
+    /** Prints the folder of its parser process, and dies without any cleanup while that process hangs. */
+    public static final class DyingNode {
+        public static void main(String[] arguments) throws IOException {
+            Parsers parsers = new Parsers();
+            System.out.println(new String(parsers.run(Obedient.class, "folder", ONE_BYTE), UTF_8));
+            parsers.run(Obedient.class, "ask and hang", new FileSource(1, (from, to) -> {
+                Runtime.getRuntime().halt(0);
+                return new byte[1];
+            }));
         }
     }
 
@@ -155,6 +170,25 @@ class ParsersTest {
         await().atMost(LONG).until(() -> !isRunning(pid));
 
         assertThat(run("pid")).isNotEqualTo(pid);
+    }
+
+    @Test
+    void a_busy_process_ends_when_its_node_dies() throws Exception {
+        Process node = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp", System.getProperty("java.class.path"), DyingNode.class.getName()).start();
+        Path folder = Path.of(node.inputReader().readLine());
+
+        await().atMost(LONG).until(() -> Files.notExists(folder));
+    }
+
+    @Test
+    void a_request_does_not_wait_for_a_job() throws Exception {
+        FileSource requestMeanwhile = new FileSource(1, (from, to) -> {
+            new FixedClient("192.0.2.1", "").serve(() -> assertThatCode(() -> run("pid"))).doesNotThrowAnyException();
+            return new byte[1];
+        });
+
+        assertThat(parsers.run(Obedient.class, "read all", requestMeanwhile)).asString().isEqualTo("1");
     }
 
     private String run(String argument) throws UnreadableFile {

@@ -1,7 +1,10 @@
 package apidrive.parser.picture;
 
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_ColorSpace;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.util.Optional;
 import javax.imageio.ImageIO;
@@ -9,6 +12,8 @@ import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.graphics.image.JPEGFactory;
 
 /** Decodes JPEG, PNG, GIF, WebP and TIFF. It skips pixels of a large picture, so the result fits into memory. */
 final class Bitmaps {
@@ -31,12 +36,30 @@ final class Bitmaps {
             reader.setInput(new ChannelInput(file), false, true);
             PictureSize size = PictureSize.of(reader.getWidth(0), reader.getHeight(0));
             int step = (size.longerSide() - 1) / Math.min(OVERSAMPLING * side, MAX_DECODED_SIDE) + 1;
+            if (isCmykJpegWithoutProfile(reader)) {
+                return decodeAsPrinted(file, step);
+            }
             ImageReadParam parameters = reader.getDefaultReadParam();
             parameters.setSourceSubsampling(step, step, 0, 0);
             parameters.setSourceProgressivePasses(0, MAX_PASSES);
             return reader.read(0, parameters);
         } finally {
             reader.dispose();
+        }
+    }
+
+    private static boolean isCmykJpegWithoutProfile(ImageReader reader) throws IOException {
+        return reader.getFormatName().equalsIgnoreCase("jpeg") && Optional.ofNullable(reader.getRawImageType(0))
+                .map(type -> type.getColorModel().getColorSpace())
+                .filter(space -> space.getType() == ColorSpace.TYPE_CMYK && !(space instanceof ICC_ColorSpace))
+                .isPresent();
+    }
+
+    /** PDFBox applies the profile of a usual press. The formula that ImageIO uses instead gives garish colours. */
+    private static BufferedImage decodeAsPrinted(SeekableByteChannel jpeg, int step) throws IOException {
+        try (PDDocument document = new PDDocument()) {
+            return JPEGFactory.createFromStream(document, Channels.newInputStream(jpeg.position(0)))
+                    .getImage(null, step);
         }
     }
 }

@@ -5,38 +5,45 @@ import static apidrive.common.problem.Problem.BUSY;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
 import apidrive.parser.ExitCodes;
 import apidrive.parser.UnreadableFile;
+import org.apache.commons.io.FileUtils;
 
 /** Runs a {@link Converter}. It inherits the memory limit of the parser process, and shares its time limits. */
 record ConverterProgram(String path) {
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
     private static final int EXIT_MISSING_LIBRARY = 127;
+    private static final long MAX_SCRATCH_BYTES = 96 << 20;  // one HEIC file can hold thousands of pictures
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+    private static final Executor NEW_THREAD = task -> Threads.start("pipe", task);
 
     /** Returns the standard output. Throws {@link UnreadableFile} if the program fails, and BUSY if it cannot run. */
     byte[] run(List<String> arguments, InputStream input) throws IOException {
         Process process = start(arguments);
-        CompletableFuture<Void> feeding =
-                CompletableFuture.runAsync(() -> feed(input, process), task -> Threads.start("feeder", task));
-        byte[] output;
-        try (InputStream in = process.getInputStream()) {
-            output = in.readNBytes(MAX_OUTPUT_BYTES);
+        CompletableFuture<Void> feeding = CompletableFuture.runAsync(() -> feed(input, process), NEW_THREAD);
+        CompletableFuture<byte[]> output = CompletableFuture.supplyAsync(() -> readOutput(process), NEW_THREAD);
+        try {
+            awaitExit(process);
         } finally {
+            process.toHandle().destroyForcibly();
             feeding.join();  // only one thread at a time may talk to the node
         }
-        int exitCode = process.onExit().join().exitValue();
+        int exitCode = process.exitValue();
         if (ExitCodes.wasKilled(exitCode) || exitCode == EXIT_MISSING_LIBRARY) {
             throw BUSY.because(path + " ended with exit code " + exitCode);
         }
         if (exitCode != 0) {
-            throw UnreadableFile.damaged();
+            throw new UnreadableFile("This file is damaged, too large, or in a variant that the server cannot read");
         }
-        return output;
+        return output.join();
     }
 
     private Process start(List<String> arguments) {
@@ -45,6 +52,23 @@ record ConverterProgram(String path) {
                     .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         } catch (IOException e) {
             throw BUSY.because("cannot start " + path, e);
+        }
+    }
+
+    private static void awaitExit(Process process) throws UnreadableFile {
+        while (process.isAlive()) {
+            if (FileUtils.sizeOfDirectory(FileUtils.getTempDirectory()) > MAX_SCRATCH_BYTES) {
+                throw UnreadableFile.tooComplex();
+            }
+            Threads.sleep(CHECK_INTERVAL);
+        }
+    }
+
+    private static byte[] readOutput(Process process) {
+        try (InputStream in = process.getInputStream()) {
+            return in.readNBytes(MAX_OUTPUT_BYTES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

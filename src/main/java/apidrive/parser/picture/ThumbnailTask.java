@@ -1,7 +1,5 @@
 package apidrive.parser.picture;
 
-import java.awt.AlphaComposite;
-import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferInt;
 import java.io.ByteArrayOutputStream;
@@ -42,20 +40,10 @@ public final class ThumbnailTask implements ParserTask {
             case MP4 -> VideoFrame.read(Mp4Stream.withIndexFirst(file), side, program);
             case OTHER_VIDEO -> VideoFrame.read(Channels.newInputStream(file), side, program);
         };
-        BufferedImage small = ExifOrientation.apply(file, format, scale(toArgb(picture), side));
+        BufferedImage small = ExifOrientation.apply(file, format, scale(Colours.toArgb(picture), side));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ImageIO.write(small, small.getColorModel().hasAlpha() ? "png" : "jpeg", bytes);
         return bytes.toByteArray();
-    }
-
-    /** Scaling is fast and smooth only in this layout. */
-    private static BufferedImage toArgb(BufferedImage picture) {
-        BufferedImage copy = new BufferedImage(picture.getWidth(), picture.getHeight(), BufferedImage.TYPE_INT_ARGB);
-        Graphics2D graphics = copy.createGraphics();
-        graphics.setComposite(AlphaComposite.Src);
-        graphics.drawImage(picture, 0, 0, null);
-        graphics.dispose();
-        return copy;
     }
 
     private static BufferedImage scale(BufferedImage picture, int maxSide) throws IOException {
