@@ -209,6 +209,13 @@
       <version>1.28.0</version>
     </dependency>
 
+    <!-- The text of web pages, for search -->
+    <dependency>
+      <groupId>org.jsoup</groupId>
+      <artifactId>jsoup</artifactId>
+      <version>1.24.1</version>
+    </dependency>
+
     <!-- Consensus on the directory's primary -->
     <dependency>
       <groupId>io.microraft</groupId>

@@ -79,6 +79,7 @@ import apidrive.directory.thumbnail.ThumbnailStore;
 import apidrive.directory.webhook.BucketNotifications;
 import apidrive.directory.webhook.Webhooks;
 import apidrive.drive.Services;
+import apidrive.drive.preview.Texts;
 import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.webhook.Receivers;
 import apidrive.drive.webhook.WebhookJob;
@@ -143,8 +144,10 @@ final class DriveModule implements AutoCloseable {
                 new Rewinds(directory, database), inline), traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
+        ThumbnailStore thumbnails = thumbnailStore(database);
+        Texts texts = new Texts(parsers, thumbnails);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
-                new ZipDownloads(listing, responder), thumbnails(database));
+                new ZipDownloads(listing, responder), new Thumbnails(parsers, thumbnails), texts);
         this.handlers = List.of(new FilesHandler(files),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
@@ -234,11 +237,11 @@ final class DriveModule implements AutoCloseable {
     }
 
     /** Thumbnails get as much room in the directory as small files. */
-    private Thumbnails thumbnails(Database database) {
+    private ThumbnailStore thumbnailStore(Database database) {
         ThumbnailCleanupJob cleanup = new ThumbnailCleanupJob(database, context.directory().connection()::isUp,
                 context.disk()::mayGrow, inline.maxBytes());
         jobs.add(cleanup);
-        return new Thumbnails(parsers, new ThumbnailStore(database, cleanup, context.clock()));
+        return new ThumbnailStore(database, cleanup, context.clock());
     }
 
     private Protocol s3(Database database, BooleanSupplier isReady) {

@@ -35,6 +35,7 @@ final class ParserCommand {
     private static final List<String> LIBRARIES = List.of(ParserMain.class.getName(),
             "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log", "org.slf4j.Logger",
             "org.apache.commons.compress.archivers.ArchiveEntry", "org.apache.commons.lang3.ArrayUtils",
+            "com.google.common.base.CharMatcher", "org.jsoup.Jsoup",
             "org.apache.pdfbox.Loader", "org.apache.pdfbox.io.RandomAccessRead", "org.apache.fontbox.FontBoxFont",
             "org.apache.pdfbox.jbig2.Bitmap", "net.coobird.thumbnailator.Thumbnails",
             "com.twelvemonkeys.lang.Validate", "com.twelvemonkeys.io.FileUtil", "com.twelvemonkeys.image.ImageUtil",

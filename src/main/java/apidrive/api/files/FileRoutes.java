@@ -1,6 +1,7 @@
 package apidrive.api.files;
 
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,7 @@ import apidrive.directory.listing.Listing;
 import apidrive.directory.log.FolderTotal;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
+import apidrive.drive.preview.Texts;
 import apidrive.drive.preview.Thumbnail;
 import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.upload.Upload;
@@ -34,6 +36,8 @@ import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Handler;
 import apidrive.object.ContentKey;
 import apidrive.object.write.UploadPreconditions;
+import apidrive.parser.UnreadableFile;
+import apidrive.parser.text.ExtractedText;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** What the routes of files and of shared links have in common: listings, downloads and uploads. */
@@ -44,7 +48,7 @@ public abstract class FileRoutes implements Handler {
 
     /** The objects that the handlers call. */
     public record Parts(Drives drives, Listing listing, ObjectResponder responder, Authenticator authenticator,
-            ZipDownloads zips, Thumbnails thumbnails) {
+            ZipDownloads zips, Thumbnails thumbnails, Texts texts) {
     }
 
     final Parts parts;
@@ -79,8 +83,26 @@ public abstract class FileRoutes implements Handler {
         return sizes.isEmpty() ? info : info.with("PartSizes", sizes);
     }
 
+    static boolean wantsPreview(FileRequest request) {
+        return request.has("thumbnail") || request.has("text");
+    }
+
+    /** Answers with the thumbnail or the text of a file. */
+    final Answer preview(FileRequest request, OpenFile file) {
+        return request.has("thumbnail") ? thumbnail(request, file) : text(request, file);
+    }
+
+    private Answer text(FileRequest request, OpenFile file) {
+        try {
+            ExtractedText text = parts.texts().of(file, request.path().name());
+            return request.answer(new Document().with("Text", text.text()).with("IsComplete", text.isComplete()));
+        } catch (UnreadableFile e) {
+            throw UNSUPPORTED_MEDIA_TYPE.because(e.getMessage());
+        }
+    }
+
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */
-    final Answer thumbnail(FileRequest request, OpenFile file) {
+    private Answer thumbnail(FileRequest request, OpenFile file) {
         Thumbnail thumbnail = parts.thumbnails().of(file, request.number("thumbnail"));
         boolean hasTag = request.text("tag").contains(file.version().object().tag());
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("X-Content-Type-Options", "nosniff")

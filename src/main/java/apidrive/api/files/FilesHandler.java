@@ -121,7 +121,7 @@ public final class FilesHandler extends FileRoutes {
                     .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }
         OpenFile file = drive.open(path, request.version());
-        return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
+        return wantsPreview(request) ? preview(request, file) : bytes(request, file);
     }
 
     /** Answers with a folder or file as it was at the time {@code at}. */
@@ -141,7 +141,7 @@ public final class FilesHandler extends FileRoutes {
         if (request.isSet("info")) {
             return request.answer(withPartSizes(FileDocuments.info(path, file.version()), file.version()));
         }
-        return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
+        return wantsPreview(request) ? preview(request, file) : bytes(request, file);
     }
 
     private static Document activity(FileRequest request, Drive drive) {

@@ -139,13 +139,13 @@ public final class LinkHandler extends FileRoutes {
                     : list(request, drive);
         }
         OpenFile file = drive.open(request.path(), Optional.empty());
-        if (!request.has("thumbnail")) {
+        if (!wantsPreview(request)) {
             return transfer.ofFile(bytes(request, file), file.version().object().size());
         }
         if (link.isLimited()) {
-            throw NOT_FOUND.because("a link with a download limit has no thumbnails");
+            throw NOT_FOUND.because("a link with a download limit has no previews");
         }
-        return thumbnail(request, file);
+        return preview(request, file);
     }
 
     private Answer put(FileRequest request, Drive drive) throws IOException {

@@ -7,10 +7,11 @@ import apidrive.common.sql.Database;
 import apidrive.directory.FileVersion;
 import apidrive.object.ContentKey;
 import apidrive.parser.UnreadableFile;
+import apidrive.parser.text.TextFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The stored thumbnails, and the reasons why contents have none. It checks no rights. Thread-safe. */
+/** The stored thumbnails, and the reasons why contents have none, or no text. It checks no rights. Thread-safe. */
 public final class ThumbnailStore {
     private static final Logger LOG = LoggerFactory.getLogger(ThumbnailStore.class);
     private static final int ANY_SIDE = 0;
@@ -18,6 +19,8 @@ public final class ThumbnailStore {
     private static final String FIND = """
             SELECT picture, failure FROM directory.thumbnail
              WHERE content = ? AND side IN (?, ?) ORDER BY side DESC LIMIT 1""";
+    private static final String FIND_FAILURE =
+            "SELECT failure FROM directory.thumbnail WHERE content = ? AND side = ?";
     /** Skips a content that is being deleted. */
     private static final String INSERT = """
             INSERT INTO directory.thumbnail (space, content, side, stored_at, picture, failure)
@@ -62,6 +65,23 @@ public final class ThumbnailStore {
         if (room.tryAdd(0)) {
             insert(file, ANY_SIDE, new Row(null, failure.getMessage()));
         }
+    }
+
+    /** Returns the stored reason why a file has no text in this format. */
+    public Optional<String> findTextFailure(FileVersion file, TextFormat format) {
+        return directory.first(FIND_FAILURE, row -> row.getString(1), file.content(), sideOf(format));
+    }
+
+    /** Stores why a file has no text in this format. Does nothing if there is no room or the database fails. */
+    public void putTextFailure(FileVersion file, TextFormat format, UnreadableFile failure) {
+        if (room.tryAdd(0)) {
+            insert(file, sideOf(format), new Row(null, failure.getMessage()));
+        }
+    }
+
+    /** Each format has a row of its own, because a new name can make a file readable. */
+    private static int sideOf(TextFormat format) {
+        return -1 - format.ordinal();
     }
 
     private void insert(FileVersion file, int side, Row row) {

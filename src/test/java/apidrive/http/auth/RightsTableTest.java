@@ -53,7 +53,7 @@ class RightsTableTest {
     private static final List<Row> BY_PATH = rows("""
             see                     | GET ?recursive, GET file?versions, GET ?activity, GET file?activity
             read                    | GET file, HEAD file, GET file?info, GET file?version=1
-            read                    | GET folder/?zip, HEAD ?zip, POST ?zip, GET picture?thumbnail=96
+            read                    | GET folder/?zip, HEAD ?zip, POST ?zip, GET picture?thumbnail=96, GET file?text
             add                     | PUT new, PUT new-folder/, PUT checked?check
             read add                | POST file?copy=~copy, POST folder/?copy=~copy/
             change                  | POST renamed?move=~other-name
@@ -63,7 +63,7 @@ class RightsTableTest {
             delete                  | POST trashed?trash, DELETE deleted, DELETE gone/?recursive""");
     private static final List<Row> BY_LINK = rows("""
             see                     | GET ?recursive
-            read                    | GET file, HEAD file, GET folder/?zip, GET picture?thumbnail=96
+            read                    | GET file, HEAD file, GET folder/?zip, GET picture?thumbnail=96, GET file?text
             add                     | PUT new, PUT new-folder/
             delete                  | DELETE deleted, DELETE gone/""");
     /** WebDAV; the destination follows {@code >}. */

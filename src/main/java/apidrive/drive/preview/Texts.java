@@ -1,0 +1,53 @@
+package apidrive.drive.preview;
+
+import apidrive.directory.FileVersion;
+import apidrive.directory.thumbnail.ThumbnailStore;
+import apidrive.drive.OpenFile;
+import apidrive.parser.FileSource;
+import apidrive.parser.Parsers;
+import apidrive.parser.UnreadableFile;
+import apidrive.parser.text.ExtractedText;
+import apidrive.parser.text.TextFormat;
+import apidrive.parser.text.TextTask;
+import java.util.Optional;
+
+/** Has a parser process extract the text of files. Stores no text, only why a file has none. Thread-safe. */
+public final class Texts {
+    private final Parsers parsers;
+    private final ThumbnailStore failures;
+
+    public Texts(Parsers parsers, ThumbnailStore failures) {
+        this.parsers = parsers;
+        this.failures = failures;
+    }
+
+    /** Whether a file is likely to have text, judging by its name and type. */
+    public static boolean isLikely(String name, String mediaType) {
+        return TextFormat.of(name, mediaType).isPresent();
+    }
+
+    /**
+     * Returns the text of a file; opening it has checked rights and the block list. A file of unknown format is read
+     * as plain text. Unchecked exceptions are temporary failures: BUSY, and what a retrieval throws.
+     *
+     * @throws UnreadableFile with the lasting reason why there is no text
+     */
+    public ExtractedText of(OpenFile file, String name) throws UnreadableFile {
+        FileVersion version = file.version();
+        if (!version.object().label().contentEncoding().isEmpty()) {
+            throw new UnreadableFile("This file was stored with a Content-Encoding, which the server does not decode");
+        }
+        TextFormat format = TextFormat.of(name, version.object().label().plainType()).orElse(TextFormat.PLAIN);
+        FileSource source = file.object().source();
+        Optional<String> known = failures.findTextFailure(version, format);
+        if (known.isPresent()) {
+            throw new UnreadableFile(known.get());
+        }
+        try {
+            return ExtractedText.decode(parsers.run(TextTask.class, format.name(), source));
+        } catch (UnreadableFile e) {
+            failures.putTextFailure(version, format, e);
+            throw e;
+        }
+    }
+}

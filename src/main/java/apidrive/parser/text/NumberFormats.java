@@ -1,0 +1,92 @@
+package apidrive.parser.text;
+
+import com.google.common.primitives.Doubles;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+
+/** Formats the numbers of an Excel file. Only its style says whether a number is a date or a percentage. */
+final class NumberFormats {
+    private static final MathContext PRECISION = new MathContext(15);  // digits that Excel shows
+    private static final long SECONDS_PER_DAY = Duration.ofDays(1).toSeconds();
+    private static final int MAX_DAYS = 2_958_465;  // the end of the year 9999
+    private static final Pattern LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
+    private static final Pattern DATE_LETTER = Pattern.compile("[ymdhsYMDHS]");
+    /** The ids of built-in formats (ECMA-376, part 1, 18.8.30). */
+    private static final Pattern DATE_IDS = Pattern.compile("1[4-9]|2[0-27-9]|3[0-6]|4[57]|5[0-8]");
+    private static final Set<String> PERCENTAGE_IDS = Set.of("9", "10");
+
+    private final Map<String, Kind> customFormats = new HashMap<>();
+    private final List<Kind> styles = new ArrayList<>();
+    private LocalDate dayZero = LocalDate.parse("1899-12-30");
+
+    private enum Kind { NUMBER, PERCENTAGE, DATE }
+
+    /** Older versions of Excel for the Mac count days this way. */
+    void countDaysFrom1904() {
+        dayZero = LocalDate.parse("1904-01-01");
+    }
+
+    void readStyles(XmlElement root) throws XMLStreamException {
+        root.readChildren(section -> {
+            if (section.name().equals("numFmts")) {
+                section.readChildren(format ->
+                        customFormats.put(format.attribute("numFmtId"), kindOfCode(format.attribute("formatCode"))));
+            } else if (section.name().equals("cellXfs")) {
+                section.readAll("xf", style -> styles.add(kindOfId(style.attribute("numFmtId"))));
+            }
+        });
+    }
+
+    /** Returns a text such as 0.3, 25% or 2026-12-27 14:00; the value itself if it is not a number. */
+    String format(String value, int style) {
+        Double number = Doubles.tryParse(value);
+        if (number == null || !Double.isFinite(number)) {
+            return value;
+        }
+        BigDecimal rounded = new BigDecimal(number, PRECISION).stripTrailingZeros();
+        return switch (style < styles.size() ? styles.get(style) : Kind.NUMBER) {
+            case NUMBER -> rounded.toPlainString();
+            case PERCENTAGE -> rounded.movePointRight(2).toPlainString() + "%";
+            case DATE -> number >= 0 && number <= MAX_DAYS ? date(number) : value;
+        };
+    }
+
+    private String date(double days) {
+        LocalDateTime time = dayZero.atStartOfDay().plusSeconds(Math.round(days * SECONDS_PER_DAY));
+        if (days < 1) {
+            return time.toLocalTime().toString();
+        }
+        return time.toLocalDate() + (time.toLocalTime().equals(LocalTime.MIDNIGHT) ? "" : " " + time.toLocalTime());
+    }
+
+    private Kind kindOfId(String id) {
+        if (customFormats.containsKey(id)) {
+            return customFormats.get(id);
+        }
+        if (DATE_IDS.matcher(id).matches()) {
+            return Kind.DATE;
+        }
+        return PERCENTAGE_IDS.contains(id) ? Kind.PERCENTAGE : Kind.NUMBER;
+    }
+
+    private static Kind kindOfCode(String code) {
+        String symbols = LITERALS.matcher(code).replaceAll("");
+        boolean isDuration = code.toLowerCase(Locale.ROOT).contains("[h");
+        if (!isDuration && DATE_LETTER.matcher(symbols).find()) {
+            return Kind.DATE;
+        }
+        return symbols.contains("%") ? Kind.PERCENTAGE : Kind.NUMBER;
+    }
+}

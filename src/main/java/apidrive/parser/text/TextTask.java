@@ -1,0 +1,49 @@
+package apidrive.parser.text;
+
+import apidrive.parser.ParserTask;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+
+/** Extracts the text of a file. The argument names a {@link TextFormat}; the result is an {@link ExtractedText}. */
+public final class TextTask implements ParserTask {
+    private static final int MAX_PLAIN_BYTES = 3 * ExtractedText.MAX_LENGTH + 16;  // in UTF-8, with a margin
+    private static final int MAX_HTML_BYTES = 8 << 20;  // its tree takes up to 25 times as much memory
+
+    @Override
+    public byte[] run(SeekableByteChannel file, String format) throws IOException {
+        TextBuilder text = new TextBuilder();
+        boolean isComplete = read(file, TextFormat.valueOf(format), text);
+        return new ExtractedText(text.toString(), isComplete).encode();
+    }
+
+    /** Returns whether it has read all text. */
+    private static boolean read(SeekableByteChannel file, TextFormat format, TextBuilder text) throws IOException {
+        try {
+            return switch (format) {
+                case PDF -> {
+                    PdfText.read(file, text);
+                    yield true;
+                }
+                case OFFICE -> {
+                    OfficeText.read(file, text);
+                    yield true;
+                }
+                case HTML -> {
+                    HtmlText.read(firstBytes(file, MAX_HTML_BYTES), text);
+                    yield file.size() <= MAX_HTML_BYTES;
+                }
+                case PLAIN -> {
+                    text.append(PlainText.decode(firstBytes(file, MAX_PLAIN_BYTES)));
+                    yield file.size() <= MAX_PLAIN_BYTES;
+                }
+            };
+        } catch (TextBuilder.Full e) {
+            return false;
+        }
+    }
+
+    private static byte[] firstBytes(SeekableByteChannel file, int max) throws IOException {
+        return Channels.newInputStream(file).readNBytes(max);
+    }
+}
