@@ -24,6 +24,7 @@ import apidrive.chunk.Lease;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -170,6 +171,15 @@ public final class TestDatabase implements AutoCloseable {
         execute(superuser(), sql);
     }
 
+    /** Runs one statement as superuser, with a value for each question mark. */
+    public void update(String sql, Object... values) {
+        try (Connection connection = superuser().getConnection()) {
+            Sql.run(connection, sql, values);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     /**
      * Moves this database's clock, from which a node takes all its time. Connections use the moved clock only if
      * they were opened after {@link #withMovableClock}; views and intervals of jobs stay on real time.
@@ -213,11 +223,9 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     /** The first column of the first row, as superuser. */
-    public long number(String sql) {
-        try (Connection connection = superuser().getConnection(); Statement statement = connection.createStatement();
-             var row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getLong(1);
+    public long number(String sql, Object... values) {
+        try (Connection connection = superuser().getConnection()) {
+            return Sql.first(connection, sql, row -> row.getLong(1), values).orElseThrow();
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

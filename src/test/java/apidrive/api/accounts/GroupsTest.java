@@ -205,15 +205,16 @@ class GroupsTest {
     @Test
     void a_link_with_40_origins_is_suspended_instead_of_getting_more() {
         String link = createLink(editor.browser(), team + "/plan");
-        String ofLink = " FROM directory.origin, generate_series(1, %d) WHERE kind = 'share' AND actor = '"
-                + editor.name() + "'";
-        String columns = "kind, target, space, actor, client, needs_review, credential_kind, credential_name";
-        node.directory().execute("INSERT INTO directory.origin (" + columns + ") SELECT " + columns
-                + ofLink.formatted(39));
+        node.directory().update("""
+                INSERT INTO directory.origin
+                       (kind, target, space, actor, client, needs_review, credential_kind, credential_name)
+                SELECT kind, target, space, actor, client, needs_review, credential_kind, credential_name
+                  FROM directory.origin, generate_series(1, 39) WHERE kind = 'share' AND actor = ?""", editor.name());
 
         manager.browser().delete(member(editor)).is(204);
 
-        assertThat(node.directory().number("SELECT count(*)" + ofLink.formatted(1))).isEqualTo(40);
+        assertThat(node.directory().number("SELECT count(*) FROM directory.origin WHERE kind = 'share' AND actor = ?",
+                editor.name())).isEqualTo(40);
         stranger.get(link).is(404);
         manager.browser().ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
         stranger.get(link).is(200);

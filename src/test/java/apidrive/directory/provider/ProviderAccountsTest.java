@@ -486,7 +486,7 @@ class ProviderAccountsTest {
         providers.save(second, mover);
         String ordinary = token(signIn(second, "wanda"));
         String administering = token(signIn(second, "boss", "admins"));
-        database.execute("UPDATE directory.provider SET server_since = now() - interval '" + days + " days'");
+        database.update("UPDATE directory.provider SET server_since = now() - make_interval(days => ?)", days);
         providers.save(withServer(OIDC, "third"), mover);
 
         passwords.links().create("mover", true, root);

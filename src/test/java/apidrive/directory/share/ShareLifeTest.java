@@ -262,9 +262,10 @@ class ShareLifeTest {
     }
 
     private static void end(Document share, String ago) {
-        node.database().execute("UPDATE directory.right SET ends_at = now() - interval '" + ago + "' WHERE "
-                + "(space, entry, subject) IN (SELECT space, entry, subject FROM directory.share WHERE id = '"
-                + share.text("Id").orElseThrow() + "')");
+        node.database().update("""
+                UPDATE directory.right SET ends_at = now() - ?::interval WHERE (space, entry, subject) IN (
+                    SELECT space, entry, subject FROM directory.share WHERE id = ?::uuid)""",
+                ago, share.text("Id").orElseThrow());
     }
 
     private static String url(Document share) {

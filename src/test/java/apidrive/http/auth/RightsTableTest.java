@@ -426,7 +426,7 @@ class RightsTableTest {
                 guestsProgram.with("Overwrite", "T"), "/remote.php/dav/files/guest/" + group + "%20(group)/" + synced,
                 group, synced);
         String uid = "%08x%016x".formatted(
-                node.database().number("SELECT space FROM directory.space WHERE name = '" + group + "'"),
+                node.database().number("SELECT space FROM directory.space WHERE name = ?", group),
                 Long.parseLong(owner.ok("GET", FILES + group + "/template/file?info").get("Id", Object.class)
                         .orElseThrow().toString()));
 
