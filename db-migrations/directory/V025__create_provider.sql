@@ -1,4 +1,4 @@
--- Single sign-on: the identity providers, the people whom they have named, and the groups that follow them.
+-- Single sign-on: the identity providers, the people that they have named, and the groups that follow them.
 
 CREATE TABLE directory.provider (
     kind                text        NOT NULL PRIMARY KEY CHECK (kind IN ('oidc', 'ldap')),
@@ -66,7 +66,7 @@ CREATE TABLE directory.provider_link (
     UNIQUE (account, kind)
 );
 
-COMMENT ON TABLE directory.provider_link IS 'One row per person whom a provider has named, with the linked account';
+COMMENT ON TABLE directory.provider_link IS 'One row per person that a provider has named, with the linked account';
 COMMENT ON COLUMN directory.provider_link.kind IS 'The provider';
 COMMENT ON COLUMN directory.provider_link.issuer IS 'Issuer of the provider at that time; no other one uses the row';
 COMMENT ON COLUMN directory.provider_link.subject IS 'Id of the person at the issuer, which never changes';
@@ -122,7 +122,7 @@ COMMENT ON COLUMN directory.ldap_run.kind IS 'The provider';
 COMMENT ON COLUMN directory.ldap_run.at IS 'When the run ended';
 COMMENT ON COLUMN directory.ldap_run.people IS 'Enabled people that the server listed';
 COMMENT ON COLUMN directory.ldap_run.groups IS 'Groups that the server listed';
-COMMENT ON COLUMN directory.ldap_run.problem IS 'Why the run disabled nobody; null: there was no problem';
+COMMENT ON COLUMN directory.ldap_run.problem IS 'Why the run disabled no account; null: there was no problem';
 
 ALTER TABLE directory.account ADD COLUMN is_disabled_by_provider boolean NOT NULL DEFAULT false;
 

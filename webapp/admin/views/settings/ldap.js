@@ -63,7 +63,7 @@ function peopleCard(run, tools) {
 function result(run) {
   if (run?.Problem) {
     return el('p', { class: 'notice bad' },
-      `The last comparison (${exactTime(run.At)}) disabled nobody. ${sentence(run.Problem)}`);
+      `The last comparison (${exactTime(run.At)}) disabled no account. ${sentence(run.Problem)}`);
   }
   return facts([['Last comparison', run ? exactTime(run.At) : 'None yet'], ['People', run && count(run.People)],
     ['Groups', run && (run.Groups === 0 ? 'None, so members stay as they are' : count(run.Groups))]]);

@@ -54,7 +54,7 @@ public final class OidcAdminResource {
         Provider provider = OidcSettings.parse(body, providers.find(OIDC));
         List<CheckStep> steps = OidcCheck.run(flow.http(), provider);
         if (!CheckStep.havePassed(steps)) {
-            throw WOULD_LOCK_OUT.because("nobody could sign in with these settings: "
+            throw WOULD_LOCK_OUT.because("every sign-in would fail with these settings: "
                     + steps.get(steps.size() - 1).detail());
         }
         providers.save(provider, actor);

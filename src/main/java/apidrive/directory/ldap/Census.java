@@ -46,7 +46,7 @@ final class Census {
             if (enabled > 0) {
                 return Optional.empty();
             }
-            return Optional.of("The server lists nobody: " + (unusable > 0
+            return Optional.of("The server lists no people: " + (unusable > 0
                     ? "the entries have no %s or no %s. Check the kind of server, and the rights of the bind DN."
                             .formatted(settings.nameAttribute, settings.dialect.idAttribute)
                     : "no enabled account below %s matches %s.".formatted(settings.base, settings.peopleFilter)));

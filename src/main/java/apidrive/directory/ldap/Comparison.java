@@ -19,7 +19,7 @@ import apidrive.directory.provider.ProviderAccounts;
 import apidrive.directory.provider.ProviderLinks;
 
 /**
- * One run through the linked accounts, in steps. It first updates the people whom the server still has. It disables
+ * One run through the linked accounts, in steps. It first updates the people that the server still has. It disables
  * the others at the end, and only if nothing suggests that the server or the settings are wrong. Methods throw
  * {@link LdapFailure}.
  */

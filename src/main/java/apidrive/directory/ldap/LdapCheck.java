@@ -105,7 +105,7 @@ final class LdapCheck implements AutoCloseable {
         Optional<String> doubt = people.doubt();
         if (doubt.isPresent()) {
             return people.enabled == 0 ? failed(step, doubt.get())
-                    : warning(step, doubt.get() + " Until then people can sign in, but nobody is disabled.");
+                    : warning(step, doubt.get() + " Until then people can sign in, but no account is disabled.");
         }
         return passed(step, "Found " + count(people.enabled, "person", "people") + "."
                 + (people.disabled == 0 ? "" : " Disabled or expired: " + people.disabled + " more.")

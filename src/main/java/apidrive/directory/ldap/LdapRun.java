@@ -12,7 +12,7 @@ import apidrive.common.wire.Document;
  * The last run of {@link LdapJob}. It is a row, so that the admin page of every node shows it.
  *
  * @param people  enabled people that the server listed
- * @param problem why the run disabled nobody
+ * @param problem why the run disabled no account
  */
 record LdapRun(Instant at, int people, int groups, Optional<String> problem) {
     private static final String SELECT = "SELECT at, people, groups, problem FROM directory.ldap_run";

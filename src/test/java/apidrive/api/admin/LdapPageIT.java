@@ -31,7 +31,7 @@ class LdapPageIT {
             browser.signIn(node);
             browser.show("settings/ldap");
             browser.click("Compare now");
-            browser.awaitText("disabled nobody");
+            browser.awaitText("disabled no account");
             assertThat(browser.layoutProblems(List.of("settings/ldap"), "ldap")).isEmpty();
             browser.show("overview");
             browser.awaitText("accepts no connection");

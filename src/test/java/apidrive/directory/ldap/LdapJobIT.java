@@ -95,7 +95,7 @@ class LdapJobIT extends Company {
         browser("gus");
         slapd.delete(gus);
 
-        assertThat(runJob().text("Problem")).get().asString().contains("lists nobody");
+        assertThat(runJob().text("Problem")).get().asString().contains("lists no people");
         slapd.close();
         try {
             assertThat(runJob().text("Problem")).get().asString().contains("accepts no connection");
