@@ -19,6 +19,7 @@ import apidrive.directory.right.Rights;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.share.Recipients;
 import apidrive.directory.share.Share;
+import apidrive.directory.share.ShareAccess;
 import apidrive.directory.share.ShareUpdates;
 import apidrive.directory.share.Shares;
 import apidrive.http.Fields;
@@ -81,12 +82,12 @@ public final class ShareResource {
         }
         if (kind.equals(LINK)) {
             Share link = shares.createLink(grant, password, limit, caller);
-            return describe(link, shares.secretOfNew(link), caller);
+            return describe(link, shares.secretOfNew(link), shares.accessOf(caller));
         }
         if (password.isPresent() || limit.isPresent()) {
             throw MALFORMED.because("only a link can have a password or a download limit");
         }
-        return describe(shares.create(grant, subject(kind, fields), caller), Optional.empty(), caller);
+        return describe(shares.create(grant, subject(kind, fields), caller), Optional.empty(), shares.accessOf(caller));
     }
 
     /** Changes the members that the body has; null removes an end, a password or a limit. A link keeps its URL. */
@@ -101,7 +102,8 @@ public final class ShareResource {
                 Optional.of(fields.future("EndsAt", clock.instant())).filter(end -> fields.has("EndsAt")),
                 Optional.of(password(fields)).filter(password -> fields.has("Password")),
                 Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads"))), caller);
-        return describe(share, shares.secret(share, caller), caller);
+        ShareAccess access = shares.accessOf(caller);
+        return describe(share, shares.secret(share, access), access);
     }
 
     /** Says what administrators demand of links. */
@@ -181,11 +183,12 @@ public final class ShareResource {
     }
 
     private Document page(Page<Share> page, Caller caller) {
-        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, caller), caller));
+        ShareAccess access = shares.accessOf(caller);
+        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, access), access));
     }
 
-    private Document describe(Share share, Optional<String> secret, Caller caller) {
+    private Document describe(Share share, Optional<String> secret, ShareAccess access) {
         return ShareDocuments.share(share, secret.map(text -> url + "/s/" + text)).with("MayChange",
-                ShareUpdates.mayChange(share, caller) && !share.isSuspended() && !share.isInTrash());
+                access.mayChange(share) && !share.isSuspended() && !share.isInTrash());
     }
 }

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -14,7 +13,6 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
-import apidrive.common.sql.Sql;
 import apidrive.directory.EntryId;
 import apidrive.directory.FilePath;
 import apidrive.directory.right.Caller;
@@ -30,10 +28,11 @@ import apidrive.directory.right.Rights;
  * @param creator   empty if an administrator's token created the share
  * @param createdBy display name of the creator
  * @param withDisplayName display name of the account or group; empty for other recipients
+ * @param isInherited whether the group is the creator, because the person who created it can no longer share there
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
         Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
-        EntryId entry, ShareState state, Optional<String> withDisplayName, Management management) {
+        EntryId entry, ShareState state, Optional<String> withDisplayName, boolean isInherited) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
@@ -43,9 +42,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
                    COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry, state,
-                   receiver.display_name AS receiver_display_name, %s AS breaks_rules, author.is_group AS is_inherited,
-                   ARRAY(SELECT member FROM directory.membership
-                          WHERE group_id = space.account AND role = 'manager') AS managers
+                   receiver.display_name AS receiver_display_name, %s AS breaks_rules, author.is_group AS is_inherited
               FROM directory.share JOIN directory.right USING (space, entry, subject)
               JOIN directory.space USING (space)
               LEFT JOIN directory.account AS author ON author.account = creator
@@ -82,19 +79,6 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         /** A link that is about to be created. */
         Link(String encryptedSecret, Optional<String> passwordHash, Optional<Integer> maxDownloads) {
             this(encryptedSecret, passwordHash, maxDownloads, 0, false);
-        }
-    }
-
-    /**
-     * How a share belongs to a group.
-     *
-     * @param managers    of the group that owns the space; none for the space of a person
-     * @param isInherited whether the group is the creator, because the person who created it can no longer share there
-     */
-    public record Management(List<UUID> managers, boolean isInherited) {
-        /** Whether the caller's account is one of the managers. */
-        public boolean includes(Caller caller) {
-            return caller.account().filter(managers::contains).isPresent();
         }
     }
 
@@ -146,6 +130,6 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                 Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")),
                 ShareState.parse(row.getString("state")),
                 Optional.ofNullable(row.getString("receiver_display_name")),
-                new Management(Sql.list(row, "managers", UUID.class), row.getBoolean("is_inherited")));
+                row.getBoolean("is_inherited"));
     }
 }

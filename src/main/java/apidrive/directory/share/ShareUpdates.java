@@ -27,7 +27,6 @@ import apidrive.directory.policy.LinkRules;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Argon2Hash;
 
 /**
@@ -63,12 +62,6 @@ public final class ShareUpdates {
     public ShareUpdates(Directory directory, Database database) {
         this.database = database;
         this.directory = directory;
-    }
-
-    /** Whether the caller's account may change this share. Only S3 changes that of a bucket. */
-    public static boolean mayChange(Share share, Caller caller) {
-        return (share.isCreatedBy(caller) || share.management().includes(caller))
-                && !share.subject().equals(Subjects.BUCKET);
     }
 
     /** Changes the share with this id like {@link #update(Share, Update, Caller)}. */
@@ -108,7 +101,7 @@ public final class ShareUpdates {
         EntryRows.lockForAnnotation(connection, found);
         Sql.first(connection, LOCK, row -> true, share.id(), found.space());
         Share old = current(connection, found, share.id());
-        if (!mayShare || !mayChange(old, caller)) {
+        if (!mayShare || !ShareAccess.read(connection, caller).mayChange(old)) {
             throw FORBIDDEN.because("only its creator or a manager can change a share; delete it and share again");
         }
         if (old.isSuspended()) {

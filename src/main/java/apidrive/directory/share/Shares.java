@@ -161,10 +161,13 @@ public final class Shares {
      * do its managers get it, with a session. Tokens of the drive have no account, so they get it only from
      * {@link #secretOfNew}: a stolen one could otherwise read the links of all others.
      */
-    public Optional<String> secret(Share share, Caller caller) {
-        boolean isHeir = share.management().isInherited() && share.management().includes(caller)
-                && caller.session().isPresent();
-        return (share.isCreatedBy(caller) || isHeir) && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
+    public Optional<String> secret(Share share, ShareAccess access) {
+        return access.mayReadSecret(share) ? secretOfNew(share) : Optional.empty();
+    }
+
+    /** Reads what the caller may do with shares at this moment. */
+    public ShareAccess accessOf(Caller caller) {
+        return database.autocommit(connection -> ShareAccess.read(connection, caller));
     }
 
     /** Returns the secret of a link that the caller has just created. */

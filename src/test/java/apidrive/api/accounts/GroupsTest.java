@@ -19,6 +19,7 @@ import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.directory.share.Share;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -264,6 +265,17 @@ class GroupsTest {
         reset(robbed);
 
         stranger.get(link).is(404);
+    }
+
+    @Test
+    void the_row_of_a_share_does_not_grow_with_the_managers() {
+        createLink(editor.browser(), team + "/plan");
+        String length = "SELECT length(found::text) FROM (" + Share.SELECT + "WHERE space.name = ?) AS found";
+        long before = node.directory().number(length, team);
+
+        setRole(manager, editor, "manager").is(204);
+
+        assertThat(node.directory().number(length, team)).isEqualTo(before);
     }
 
     @Test

@@ -13,7 +13,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.share.Share;
-import apidrive.directory.share.ShareUpdates;
+import apidrive.directory.share.ShareAccess;
 import apidrive.directory.share.Shares;
 import apidrive.directory.sync.PersonalTree;
 import apidrive.directory.sync.ShareType;
@@ -28,6 +28,7 @@ final class ShareDescriptions {
     private final Accounts accounts;
     private final URI url;
     private final PersonalTree tree;
+    private final ShareAccess access;
     private final Map<UUID, Optional<Account>> byId = new HashMap<>();
     private final Map<String, Optional<Account>> byName = new HashMap<>();
 
@@ -36,6 +37,7 @@ final class ShareDescriptions {
         this.accounts = accounts;
         this.url = url;
         this.tree = tree;
+        this.access = shares.accessOf(tree.caller());
     }
 
     /** Is empty if the file is not in the person's tree. The Android app needs {@code id} before the other members. */
@@ -45,7 +47,7 @@ final class ShareDescriptions {
             String space = share.path().space();
             Document document = new Document().with("id", String.valueOf(share.number()))
                     .with("permissions", Permissions.of(share.rights()))
-                    .with("can_edit", !isReceived && ShareUpdates.mayChange(share, tree.caller()))
+                    .with("can_edit", !isReceived && access.mayChange(share))
                     .with("can_delete", !isReceived).with("stime", share.createdAt().getEpochSecond())
                     .with("expiration", ShareForm.lastDay(share).map(day -> day + " 00:00:00").orElse(null))
                     .with("uid_owner", creator.map(Account::name).orElse(space))
@@ -70,7 +72,7 @@ final class ShareDescriptions {
     private Document addLink(Document document, Share share) {
         String password = share.hasPassword() ? ShareForm.SAME_PASSWORD : null;
         document.with("share_type", ShareType.LINK.number()).with("password", password).with("share_with", password);
-        shares.secret(share, tree.caller())
+        shares.secret(share, access)
                 .ifPresent(secret -> document.with("token", secret).with("url", url + "/s/" + secret));
         return document;
     }
