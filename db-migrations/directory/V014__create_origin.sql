@@ -7,6 +7,7 @@ CREATE TABLE directory.origin (
         'lifecycle', 'object-lock', 'provider', 'role')),
     target          uuid        NOT NULL,
     space           integer     REFERENCES directory.space ON DELETE CASCADE,
+    first_space     integer,
     account         uuid        REFERENCES directory.account ON DELETE SET NULL,
     actor           text        NOT NULL,
     credential      uuid,
@@ -51,6 +52,8 @@ COMMENT ON COLUMN directory.origin.kind IS 'What was set up';
 COMMENT ON COLUMN directory.origin.target IS
     'Id of the thing; all zeros for the storage policy or settings of a space';
 COMMENT ON COLUMN directory.origin.space IS 'Space that the thing belongs to; null: none';
+COMMENT ON COLUMN directory.origin.first_space IS
+    'Space in which the account set up a share that has moved since; null: it has not moved';
 COMMENT ON COLUMN directory.origin.account IS
     'Account whose reset suspends the thing; for a token of the drive, its creator; null: none, or it has left';
 COMMENT ON COLUMN directory.origin.actor IS 'Name of the account, token or link that set the thing up';

@@ -82,6 +82,16 @@ public final class Members {
         manage(group, actor, connection -> set(connection, group, member, Optional.empty(), actor));
     }
 
+    /** Removes a person like {@link #remove}, and suspends the shares and members that it has added to the group. */
+    public void distrust(String group, String member, Audit.Actor actor) {
+        manage(group, actor, connection -> {
+            set(connection, group, member, Optional.empty(), actor);
+            int space = Sql.first(connection, SPACE, row -> row.getInt(1), Accounts.get(connection, group).id())
+                    .orElseThrow();
+            Suspension.ofFormerMember(connection, Accounts.lock(connection, member).id(), space);
+        });
+    }
+
     /** Adds a person to a group as an editor. A member keeps the role that it has. */
     public static void add(Connection connection, String group, String member, Audit.Actor actor)
             throws SQLException {

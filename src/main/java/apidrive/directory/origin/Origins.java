@@ -72,9 +72,9 @@ public final class Origins {
             .formatted(MANAGES);
     private static final String COPY_OF_SHARES = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
-                                          credential_kind, credential_name, created_at)
+                                          credential_kind, credential_name, created_at, first_space)
             SELECT kind, target, given.new, account, actor, client, needs_review, credential, credential_kind,
-                   credential_name, created_at
+                   credential_name, created_at, COALESCE(first_space, given.old)
               FROM (SELECT ?::integer, ?::integer) AS given (old, new), directory.origin AS earlier
              WHERE space = given.old AND share = ANY (?) AND NOT EXISTS (
                    SELECT FROM directory.origin

@@ -157,7 +157,7 @@ public final class Reviews {
         String name = item.name().orElseThrow();
         switch (item.kind()) {
             case ENCRYPTION_KEY -> new AccountKeys(database).delete(item.target(), actor);
-            case MEMBER -> new Members(database).remove(item.space().orElseThrow(), name, actor);
+            case MEMBER -> new Members(database).distrust(item.space().orElseThrow(), name, actor);
             default -> accounts.distrust(name, item.kind() == OriginKind.ACCOUNT, actor);
         }
     }

@@ -2,6 +2,8 @@ package apidrive.directory.origin;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,7 +44,8 @@ public final class Suspension {
                  WHERE (share.space, share.id) = (origin.space, origin.share) AND is_group AND creator IS NOT NULL))
             """;
     private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + IS_OF_GROUP);
-    private static final String MARK_IN_SPACE = MARK.formatted("origin.space = ? AND NOT " + Origins.MANAGES);
+    private static final String MARK_IN_SPACE =
+            MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
     /**
      * A manager can read the addresses of the links that the group has inherited, and knows them after stepping down.
      * An invited one has read none.
@@ -77,21 +80,25 @@ public final class Suspension {
             "UPDATE directory.account SET formerly_managed = '{}' WHERE account = ? AND formerly_managed <> '{}'";
     /**
      * What outlives an account in a group gets further origins: the account that took its rights there away, and the
-     * accounts that gave them. Otherwise an intruder could hide a link or a member from the reset, by setting it up
-     * with a second account and removing that one. An administrator's reset shows members, and suspends none.
+     * accounts that gave them; a share also gets the account's sponsors, which could make it an administrator.
+     * Otherwise an intruder could hide a link or a member from the reset, by setting it up with a second account and
+     * removing that one. An administrator's reset shows members, and suspends none.
      */
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
-                                          credential_kind, credential_name, created_at, saved)
+                                          credential_kind, credential_name, created_at, saved, first_space)
             SELECT DISTINCT ON (new_kind, target, space, heir.account)
                    new_kind, target, space, heir.account, heir.credential, actor, client, false, credential_kind,
-                   credential_name, origin.created_at, saved
+                   credential_name, origin.created_at, saved, first_space
               FROM directory.origin JOIN directory.account AS me USING (account), LATERAL (
                    SELECT ?::uuid, ?::uuid, ? WHERE origin.space = COALESCE(?::integer, origin.space)
                     UNION ALL
                    SELECT account, credential, given.kind = 'member' FROM directory.origin AS given
                     WHERE given.kind IN ('role', 'member') AND given.person = me.account
-                      AND given.space = origin.space)
+                      AND given.space IN (origin.space, origin.first_space)
+                    UNION ALL
+                   SELECT account, NULL, true FROM directory.account
+                    WHERE name = ANY (me.sponsors) AND origin.kind = 'share')
                    AS heir (account, credential, administers),
                    LATERAL (SELECT CASE WHEN kind = 'role' AND administers THEN 'member' ELSE kind END)
                    AS inherited (new_kind)
@@ -120,6 +127,12 @@ public final class Suspension {
     private static final String MARK_DEMOTED = """
             UPDATE directory.origin SET needs_review = true, account = NULL
              WHERE kind = 'administrator' AND person = ?""";
+    /** Goes by name, so it also works if an intruder has deleted the sponsor, which then inherits no origins. */
+    private static final String MARK_LEFT_SHARES = """
+            UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
+             WHERE me.account = origin.account AND kind = 'share' AND NOT needs_review AND %s
+               AND (SELECT name FROM directory.account WHERE account = ?) = ANY (me.sponsors)
+            RETURNING number, kind""".formatted(IS_LOST);
     private static final String MARK_PROVIDERS = """
             UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.provider
              WHERE id = origin.provider AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
@@ -139,6 +152,9 @@ public final class Suspension {
     private static final String END_SESSIONS = "DELETE FROM directory.session WHERE creator = ?";
     private static final String END_LOST_SESSIONS = END_SESSIONS
             + " AND (SELECT is_disabled OR NOT is_administrator FROM directory.account WHERE account = creator)";
+
+    private record FormerMember(UUID account, int space) {
+    }
 
     private Suspension() {
     }
@@ -178,6 +194,7 @@ public final class Suspension {
                 Sql.run(connection, HAND_OVER, appointee);
             }
         } while (!demoted.isEmpty());
+        suspend(connection, MARK_LEFT_SHARES, account);
     }
 
     /**
@@ -244,21 +261,33 @@ public final class Suspension {
                 administrator.credential().orElse(null), group);
     }
 
+    /** Suspends what a person has set up in a group that it has just lost, because an intruder may control it. */
+    public static void ofFormerMember(Connection connection, UUID account, int space) throws SQLException {
+        ofFormerMembers(connection, List.of(new FormerMember(account, space)));
+    }
+
     private static void suspend(Connection connection, String mark, Object... values) throws SQLException {
-        List<Effects.Row> rows = Sql.rows(connection, mark, Effects.Row::of, values);
-        Effects.SUSPEND.apply(connection, rows);
-        List<Effects.Row> roles = rows.stream().filter(row -> row.kind() == OriginKind.ROLE).toList();
-        if (!roles.isEmpty()) {
-            Sql.each(connection, LOCK_FORMER_MEMBERS,
-                    row -> ofSuspendedMember(connection, row.getObject(1, UUID.class), row.getInt(2)),
-                    Sql.array(connection, "bigint", roles, Effects.Row::number));
+        ofFormerMembers(connection, apply(connection, mark, values));
+    }
+
+    /** Also suspends the members that these have added. No recursion: an intruder chooses the length of that chain. */
+    private static void ofFormerMembers(Connection connection, List<FormerMember> first) throws SQLException {
+        Deque<FormerMember> waiting = new ArrayDeque<>(first);
+        while (!waiting.isEmpty()) {
+            FormerMember member = waiting.remove();
+            Shares.passToGroups(connection, member.account());
+            waiting.addAll(apply(connection, MARK_IN_SPACE, member.account(), member.space()));
+            Sql.run(connection, HAND_OVER, member.account());
         }
     }
 
-    /** Suspends what a member has set up with a role that is now suspended, also the roles of further members. */
-    private static void ofSuspendedMember(Connection connection, UUID member, int space) throws SQLException {
-        Shares.passToGroups(connection, member);
-        suspend(connection, MARK_IN_SPACE, member, space);
-        Sql.run(connection, HAND_OVER, member);
+    /** Suspends the things that a statement marks. Locks and returns the people who lose their role by that. */
+    private static List<FormerMember> apply(Connection connection, String mark, Object... values) throws SQLException {
+        List<Effects.Row> rows = Sql.rows(connection, mark, Effects.Row::of, values);
+        Effects.SUSPEND.apply(connection, rows);
+        List<Effects.Row> roles = rows.stream().filter(row -> row.kind() == OriginKind.ROLE).toList();
+        return roles.isEmpty() ? List.of() : Sql.rows(connection, LOCK_FORMER_MEMBERS,
+                row -> new FormerMember(row.getObject(1, UUID.class), row.getInt(2)),
+                Sql.array(connection, "bigint", roles, Effects.Row::number));
     }
 }

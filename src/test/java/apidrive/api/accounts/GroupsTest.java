@@ -278,6 +278,91 @@ class GroupsTest {
         assertThat(node.directory().number(length, team)).isEqualTo(before);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"steps down", "is deleted", "deletes its sponsor and steps down"})
+    void a_reset_suspends_the_link_of_a_former_appointee(String fate) {
+        SyncApp robbed = newAdministrator();
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        String account = "/api/admin/accounts/" + accomplice.name();
+        robbed.browser().ok("PUT", account, "IsAdministrator", true);
+        String link = createLink(accomplice.browser(), team + "/plan");
+        if (fate.startsWith("deletes")) {
+            accomplice.browser().ok("DELETE", "/api/admin/accounts/" + robbed.name());
+        }
+        if (fate.endsWith("steps down")) {
+            accomplice.browser().ok("PUT", account, "IsAdministrator", false);
+        } else {
+            admin.ok("DELETE", account);
+        }
+        if (fate.startsWith("deletes")) {
+            admin.ok("POST", "/api/admin/accounts", "Name", robbed.name(), "IsAdministrator", true);
+        }
+
+        TestClient owner = reset(robbed);
+
+        stranger.get(link).is(404);
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        stranger.get(link).is(200);
+    }
+
+    @Test
+    void removing_a_member_in_the_review_suspends_its_links_and_members() {
+        SyncApp robbed = newAdministrator();
+        SyncApp first = SyncApp.invite(admin, "first");
+        SyncApp second = SyncApp.invite(admin, "second");
+        appointManager(robbed, first);
+        setRole(first, second, "viewer").is(204);
+        String link = createLink(first.browser(), team + "/plan");
+        TestClient owner = reset(robbed);
+
+        owner.ok("POST", REVIEW + "/remove", "Ids", entries(owner.ok("GET", REVIEW)).stream()
+                .filter(item -> item.text("Name").orElse("").equals(first.name()))
+                .map(item -> item.text("Id").orElseThrow()).toList());
+
+        stranger.get(link).is(404);
+        second.browser().get(file).is(404);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_move_to_another_group_hides_no_link_of_an_accomplice(boolean isRemoved) {
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        setRole(manager, accomplice, "editor").is(204);
+        String link = createLink(accomplice.browser(), team + "/plan");
+        createGroup(admin, team + "-chess", editor.name() + ":editor");
+        editor.browser().ok("POST", file + "?move=plan&space=" + team + "-chess");
+        if (isRemoved) {
+            manager.browser().delete(member(accomplice)).is(204);
+        }
+        stranger.get(link).is(200);
+
+        reset(manager);
+
+        stranger.get(link).is(404);
+    }
+
+    @Test
+    void a_reset_suspends_a_chain_of_3000_managers() {
+        node.directory().update("""
+                WITH people AS (
+                    INSERT INTO directory.account (name, display_name, is_group, is_administrator)
+                    SELECT 'chained' || n, 'Chained', false, false FROM generate_series(1, 3000) AS n
+                    RETURNING account AS person),
+                team AS (SELECT space, account FROM directory.space WHERE name = ?),
+                members AS (
+                    INSERT INTO directory.membership (member, group_id, role)
+                    SELECT person, account, 'manager' FROM people, team)
+                INSERT INTO directory.origin
+                       (kind, target, space, account, actor, client, needs_review, credential_kind, credential_name)
+                SELECT 'role', person, space, lag(person, 1, robbed.account) OVER (), '', '127.0.0.1', false, '', ''
+                  FROM people, team, directory.account AS robbed WHERE robbed.name = ?""", team, manager.name());
+
+        TestClient owner = reset(manager);
+
+        assertThat(owner.get("/api/drive/groups/" + team + "/members").documents()).hasSize(2);
+        node.directory().execute("DELETE FROM directory.origin WHERE actor = ''");  // from the reviews of other tests
+    }
+
     @Test
     void the_reset_of_a_manager_suspends_nothing_in_other_groups() {
         String link = createLink(editor.browser(), team + "/plan");
