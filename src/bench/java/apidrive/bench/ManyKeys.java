@@ -10,10 +10,7 @@ import java.util.function.IntFunction;
 
 import apidrive.bench.SpaceClient.Protocol;
 
-/**
- * Lists 1,000 keys from random places in a bucket of a million, and searches their names. The rows are inserted by
- * SQL, and have no bytes.
- */
+/** Lists 1,000 keys from random places in a bucket of a million. The rows are inserted by SQL, and have no bytes. */
 record ManyKeys(Testbed testbed) implements Section {
     private static final String DATABASE = "bench_keys";
     private static final int KEYS = 1_000_000;
@@ -22,7 +19,6 @@ record ManyKeys(Testbed testbed) implements Section {
     private static final int SAMPLES = 50;
     private static final double S3_TARGET_MILLIS = 50;
     private static final double NATIVE_TARGET_MILLIS = 10;
-    private static final double SEARCH_TARGET_MILLIS = 200;
 
     /** Keys are FOLDER/FILE, both of six digits. A folder has the number of its first file. */
     private static final String FOLDERS = """
@@ -75,8 +71,6 @@ record ManyKeys(Testbed testbed) implements Section {
         addRow(table, "native API: files in a folder of " + first.filesPerFolder(), NATIVE_TARGET_MILLIS,
                 time(client, first, "\"Next\":\"", number -> client.request(Protocol.NATIVE, "GET",
                         Markdown.format("bucket/000000/?limit=%d&after=%06d", PAGE, number))));
-        addRow(table, "search for one name among all", SEARCH_TARGET_MILLIS,
-                time(client, first, "bucket/000000/", number -> client.search(Markdown.format("%06d", number))));
         return Markdown.format("### A listing of %,d of %,d keys\n\n", PAGE, KEYS) + table;
     }
 

@@ -63,7 +63,7 @@ final class SpaceClient {
         return Map.of("Authorization", basic);
     }
 
-    /** Returns a request that searches names; {@code text} must need no encoding. */
+    /** Returns a request that searches; {@code text} must need no encoding. */
     byte[] search(String text) {
         return head("GET", "/api/drive/search?q=" + text, basic(), FileStore.TYPE, 0);
     }

@@ -26,6 +26,7 @@ import apidrive.api.admin.drive.ShareAdminResource;
 import apidrive.api.files.FavouritesResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
+import apidrive.chunk.BlockList;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.mail.Mailer;
@@ -104,7 +105,7 @@ final class AccessModule implements AutoCloseable {
     private final LdapSignIn ldap;
     private final Optional<Mailer> mailer;
 
-    AccessModule(NodeContext context, ClientAddresses addresses, PolicyModule policy) {
+    AccessModule(NodeContext context, ClientAddresses addresses, PolicyModule policy, BlockList blocks) {
         this.policy = policy;
         this.spaces = context.spaces();
         Database directory = context.directoryDatabase();
@@ -114,7 +115,7 @@ final class AccessModule implements AutoCloseable {
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
         this.ldap = new LdapSignIn(directory, new Providers(directory, masterKey), clock);
-        this.search = new Search(directory, policies());
+        this.search = new Search(directory, policies(), blocks::isBlocked);
         this.mailer = config.access().smtp().map(smtp -> new Mailer(smtp, new MailStatus(directory)));
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, policies(), new LoginThrottle(directory, clock),

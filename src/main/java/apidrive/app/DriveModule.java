@@ -79,6 +79,7 @@ import apidrive.directory.thumbnail.ThumbnailStore;
 import apidrive.directory.webhook.BucketNotifications;
 import apidrive.directory.webhook.Webhooks;
 import apidrive.drive.Services;
+import apidrive.drive.TextIndexJob;
 import apidrive.drive.preview.Texts;
 import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.webhook.Receivers;
@@ -137,11 +138,12 @@ final class DriveModule implements AutoCloseable {
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
         this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, context.disk(), capacity,
                 config.chunks().slots() * Chunk.MAX_BYTES);
-        this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
+        Services services = new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
                 new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp,
                 new AdministratorReads(database, context.clock()), new Activity(database),
-                new Rewinds(directory, database), inline), traffic.rateLimit());
+                new Rewinds(directory, database), inline);
+        this.drives = new Drives(services, traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
         ThumbnailStore thumbnails = thumbnailStore(database);
@@ -175,6 +177,7 @@ final class DriveModule implements AutoCloseable {
                 capacity::ifComplete)));
         jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new TextSpacesJob(lock.database())));
+        jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, context.disk())));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));

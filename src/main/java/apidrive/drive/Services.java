@@ -47,10 +47,15 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
      * administrator's read is logged when it asks for bytes, so a HEAD request is none.
      */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
-        return version.encrypted().map(content -> reader.open(version.object(), content.encoding(),
-                        pieces.of(path.space(), version)))
-                .orElseGet(() -> reader.open(version.object()))
+        return openWithoutCaller(path.space(), version)
                 .withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller))
                 .withListener(() -> reads.log(path, version, caller));
+    }
+
+    /** Opens a version for a job. Checks no rights. */
+    OpenObject openWithoutCaller(String space, FileVersion version) {
+        return version.encrypted()
+                .map(content -> reader.open(version.object(), content.encoding(), pieces.of(space, version)))
+                .orElseGet(() -> reader.open(version.object()));
     }
 }

@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 import apidrive.directory.EntryId;
 import apidrive.directory.PathDetails;
 import apidrive.directory.right.Caller;
@@ -23,12 +25,14 @@ final class Results {
     private final Query query;
     private final Caller caller;
     private final PageBuilder<Match> page;
+    private final Predicate<ChunkId> isBlocked;
     private Cursor position;
 
-    Results(Query query, Caller caller, Cursor after, int limit) {
+    Results(Query query, Caller caller, Cursor after, int limit, Predicate<ChunkId> isBlocked) {
         this.query = query;
         this.caller = caller;
         this.position = after;
+        this.isBlocked = isBlocked;
         this.page = new PageBuilder<>(PageLimit.ofAnswer(limit), Match::textBytes);
     }
 
@@ -41,7 +45,7 @@ final class Results {
         Scope withText = scope.withText();
         if (query.fields().contains(Query.Field.CONTENTS) && query.terms().hasWords() && !withText.places().isEmpty()) {
             Sql.first(connection, ALLOW_SCANS, row -> row, false);
-            addAll(connection, new TextSource(connection, query, withText),
+            addAll(connection, new TextSource(connection, query, withText, isBlocked),
                     position.field() == Query.Field.CONTENTS ? position : Cursor.first(Query.Field.CONTENTS));
         }
         return page.page();

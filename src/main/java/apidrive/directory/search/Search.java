@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.TOO_LARGE;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.Bulkhead;
@@ -13,6 +14,7 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
+import apidrive.common.wire.ChunkId;
 import apidrive.directory.PathLookup;
 import apidrive.directory.log.Fold;
 import apidrive.directory.policy.Policies;
@@ -48,11 +50,14 @@ public final class Search {
 
     private final Database database;
     private final Policies policies;
+    private final Predicate<ChunkId> isBlocked;
     private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, "too many searches are waiting");
 
-    public Search(Database database, Policies policies) {
+    /** {@code isBlocked} is the block list of this node; a file whose root is on it gives no passage. */
+    public Search(Database database, Policies policies, Predicate<ChunkId> isBlocked) {
         this.policies = policies;
         this.database = database;
+        this.isBlocked = isBlocked;
     }
 
     /**
@@ -66,7 +71,7 @@ public final class Search {
                     ? Scope.ofFolder(connection, PathLookup.require(connection, query.folder().get(), person))
                     : Scope.ofCaller(connection, person, !policies.current().isPrivate()));
             catchUp(scope.spaceNames());
-            return page(new Results(query, person, after, limit), scope);
+            return page(new Results(query, person, after, limit, isBlocked), scope);
         });
     }
 

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
 import apidrive.directory.EntryId;
 import apidrive.directory.PathDetails;
 import apidrive.directory.PathState;
@@ -23,7 +25,7 @@ import apidrive.directory.search.words.Passage;
  * <p>Ranking reads all words of a document, which would take seconds for a word that most documents have. So the newest
  * 500 candidates are ranked and listed, then the next 500, and so on.
  */
-record TextSource(Connection connection, Query query, Scope scope) implements Source {
+record TextSource(Connection connection, Query query, Scope scope, Predicate<ChunkId> isBlocked) implements Source {
     private static final int RANKED = 500;
     /** Most passages are near the beginning, and PostgreSQL decompresses only as much as is read. */
     private static final int BEGINNING = 20_000;  // characters
@@ -45,8 +47,7 @@ record TextSource(Connection connection, Query query, Scope scope) implements So
     /** The text of an earlier version is not shown: a share can be newer than that version. */
     private static final String TEXT = """
             SELECT substr(text, 1, ?) FROM directory.text_file
-             WHERE space = ? AND entry = ? AND tag = ? AND text IS NOT NULL
-               AND NOT EXISTS (SELECT FROM directory.block WHERE chunk = ? AND is_blocked)""";
+             WHERE space = ? AND entry = ? AND tag = ? AND text IS NOT NULL""";
 
     @Override
     public Batch after(Cursor cursor, int wanted) throws SQLException {
@@ -62,7 +63,7 @@ record TextSource(Connection connection, Query query, Scope scope) implements So
 
     @Override
     public Optional<Match> confirm(PathDetails found) throws SQLException {
-        if (!found.state().found().rights().has(Right.READ)) {
+        if (!found.state().found().rights().has(Right.READ) || isBlocked.test(object(found.state()).id())) {
             return Optional.empty();
         }
         String beginning = text(found.state(), BEGINNING);
@@ -92,9 +93,12 @@ record TextSource(Connection connection, Query query, Scope scope) implements So
 
     /** Returns the first characters of the file's current text; none if the index lacks it. */
     private String text(PathState file, int characters) throws SQLException {
-        StoredObject object = file.current().orElseThrow().version().object();
         return Sql.first(connection, TEXT, row -> row.getString(1), characters, file.found().space(),
-                file.found().last(), object.tag(), object.id().uuid()).orElse("");
+                file.found().last(), object(file).tag()).orElse("");
+    }
+
+    private static StoredObject object(PathState file) {
+        return file.current().orElseThrow().version().object();
     }
 
     private static Cursor position(long belowEntry, int skipped) {
