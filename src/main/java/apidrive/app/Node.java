@@ -125,7 +125,7 @@ public final class Node implements AutoCloseable {
         this.wipedDisk = new WipedDiskFilter(context, network.client().signer(), traffic.metrics());
         Readiness readiness = createReadiness();
         this.policy = new PolicyModule(context, network);
-        this.access = new AccessModule(context, traffic.addresses(), policy, chunks.blocks());
+        this.access = new AccessModule(context, traffic.addresses(), policy, chunks.service().blocks());
         this.signOn = new SignOnModule(context);
         this.replication = new ReplicationModule(context, chunks, network);
         this.owners = new OwnerModule(context, chunks.service(), network, policy.policies(), traffic.limits());
