@@ -26,6 +26,7 @@ import apidrive.client.files.MvCommand;
 import apidrive.client.files.RestoreCommand;
 import apidrive.client.files.RmCommand;
 import apidrive.client.files.SpacesCommand;
+import apidrive.client.files.find.FindCommand;
 import apidrive.client.files.rewind.RewindCommand;
 import apidrive.client.files.share.EditShareCommand;
 import apidrive.client.files.share.ShareCommand;
@@ -53,7 +54,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
             CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
-            EditShareCommand.class,
+            EditShareCommand.class, FindCommand.class,
             AccessKeyCommand.class, StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class,
@@ -63,7 +64,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
-            new Group("Everyday commands", "login", "ls", "cp", "sync", "mv", "rm", "restore", "share"),
+            new Group("Everyday commands", "login", "ls", "find", "cp", "sync", "mv", "rm", "restore", "share"),
             new Group("More for files", "mkdir", "cat", "rewind", "shares", "edit-share", "unshare", "get",
                     "spaces", "logout"),
             new Group("Keys and storage", "encryption", "access-key", "webhook", "storage", "member"),

@@ -1,4 +1,4 @@
-package apidrive.client.files.rewind;
+package apidrive.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package apidrive.client.files.rewind;
+package apidrive.client.cli;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import apidrive.common.text.Formats;
 import apidrive.common.wire.Durations;
 
 /** Reads a moment in the past as people type it. */
-final class Moment {
+public final class Moment {
     private static final Pattern WITH_OFFSET = Pattern.compile(".*T.*[Z+-].*");
 
     private Moment() {
@@ -25,7 +25,7 @@ final class Moment {
      * Reads a time of RFC 3339; a date and time, also as commands print them, or the start of a date, in the zone of
      * {@code now}; or a duration before {@code now}, such as {@code 2h}. Returns empty for any other text.
      */
-    static Optional<Instant> parse(String typed, ZonedDateTime now) {
+    public static Optional<Instant> parse(String typed, ZonedDateTime now) {
         try {
             return Optional.of(instant(typed.strip(), now));
         } catch (DateTimeException | ArithmeticException e) {
