@@ -18,7 +18,8 @@ import {
 } from './list.js';
 import { closeFile, openFile } from './open-file.js';
 import { resumeRewind } from './rewind/progress.js';
-import { focusSearch, showSearchText } from './search.js';
+import { showSearchControls } from './search/controls.js';
+import { focusSearch, showSearchText } from './search/field.js';
 import { createUploads } from './uploads.js';
 import { loadView } from './views.js';
 
@@ -62,7 +63,7 @@ function uploadRows() {
 function navigate({ oldURL }) {
   const address = currentAddress();
   closeFile();
-  showSearchText(address);
+  showSearchText();
   if (address.hash !== view?.hash || main.ariaBusy) {
     document.querySelectorAll('dialog.sheet').forEach((dialog) => dialog.close());
     load();
@@ -115,6 +116,7 @@ function show(next, { isRefresh = false } = {}) {
   scrollPositions.set(previous?.hash, scrollY);
   view = next;
   showFrame(() => view, uploads);
+  showSearchControls(view);
   updateDetails(view.items, isRefresh);
   showList(view, uploadRows());
   if (previous && !isRefresh && document.activeElement === document.body) {
@@ -194,7 +196,7 @@ function start(session) {
     event.preventDefault(); // the URL fragment names the view
     focusList();
   });
-  showSearchText(currentAddress());
+  showSearchText();
   load().then(resumeRewind);
   follow(refresh);
 }

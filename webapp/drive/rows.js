@@ -12,6 +12,7 @@ import { restore, share } from './changes.js';
 import { isFavourite } from './favourites.js';
 import { allowsGrid } from './layout.js';
 import { lockTerms } from './object-lock.js';
+import { passage } from './search/passage.js';
 import { order } from './sorting.js';
 
 const LIST_THUMBNAIL = 96; // px
@@ -74,7 +75,7 @@ function nameCell(item, href, isGrid = false) {
   }
   return el('div', { role: 'rowheader', 'data-column': 'name' }, tile,
     el(href ? 'a' : 'span', { class: 'file-name', href, title: item.Name, draggable: 'false',
-      'aria-description': isFolder(item) && 'folder' }, item.Name),
+      'aria-description': isFolder(item) && 'folder' }, item.Name), item.Passage && passage(item.Passage),
     isFavourite(item) && mark('star', 'Favourite'), lockTerms(item) && mark('lock', `Locked ${lockTerms(item)}`));
 }
 

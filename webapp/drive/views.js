@@ -4,7 +4,6 @@
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
 import { isActive, isBucket, isFolder, subjectOf } from '../shared/shares.js';
-import { withoutFinderFiles } from '../shared/finder.js';
 import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
 import { HISTORY_CUT } from '../shared/usage.js';
@@ -12,14 +11,14 @@ import {
   PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, mayPurge, titleOf, topFolders,
 } from './account.js';
 import { parentOf } from './address.js';
-import { cursorOf, info, listFolder, listTrash, rememberId } from './api.js';
+import { cursorOf, info, listFolder, listTrash } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { favourites } from './favourites.js';
 import { lockedView } from './locked.js';
 import { recent } from './recent.js';
+import { search } from './search/results.js';
 import { grouped } from './trash-groups.js';
 
-const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
 const WAS_IN = {
   title: 'Was in',
@@ -137,17 +136,6 @@ function emptyFolder(folder) {
   return isSame(folder, topFolders()[0]) && !isEncrypted(folder)
     ? ['upload', 'Upload your first files', 'Choose them, or drop them here. They stay private until you share them.']
     : ['upload', 'This folder is empty', 'Choose files, or drop them here.'];
-}
-
-async function search(accountLoaded, names) {
-  const text = names.join('/');
-  const found = await send('GET', drive(`search?q=${encodeURIComponent(text)}&limit=${MOST_RESULTS}`));
-  found.Entries.forEach(rememberId);
-  return { title: `Results for “${text}”`, column: LOCATION,
-    items: withoutFinderFiles(found.Entries).map((entry) => ({ ...entry, key: keyOf(entry) })),
-    about: !found.IsComplete && 'There may be more. Type more of the name to find them.',
-    empty: ['search', 'Nothing found', 'Try another part of the name. The trash is not searched.'
-      + (topFolders().some(isEncrypted) ? ' Neither are encrypted files.' : '')] };
 }
 
 async function received(accountLoaded) {

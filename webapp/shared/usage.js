@@ -10,7 +10,7 @@ export const HISTORY_CUT = 'Some versions or deleted files were removed early to
 const NEARLY_FULL = 0.9;
 const ROWS_SHOWN_FROM = 0.75;
 
-/** `space` is a QuotaUsage of the API. `action` is an optional button. */
+/** `space` is a QuotaUsage of the API. `action` is one or more optional buttons. */
 export function usage(space, action) {
   const { Quota: quota, Used: used } = space;
   const parts = Object.keys(PARTS).filter((part) => space[part] > 0);

@@ -30,7 +30,8 @@ async function card(space, isManaged, providers, reload) {
     el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
       el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
         'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
-    usage(space, isManaged && button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space))),
+    usage(space, isManaged && [button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space)),
+      ' ', button('Search in contents…', () => editSearch(space), '', titleOf(space))]),
     isManaged && await spaceStorage(space.Name, titleOf(space), providers));
 }
 
@@ -48,6 +49,21 @@ export async function editHistory(space, reload) {
     await send('PUT', url, { HistoryDays: Number(values.days), KeepsS3History: 's3' in values });
     dialog.close();
     await reload();
+  }));
+}
+
+async function editSearch(space) {
+  const url = drive(`account/spaces/${space.Name}`);
+  const { SearchInContents } = await send('GET', url);
+  const dialog = openDialog('Search in contents');
+  dialog.show(form([
+    option('Find these files by the words in them', { type: 'checkbox', name: 'contents', checked: SearchInContents },
+      'The server then keeps their words in plain text. If you turn this off, it deletes them, and finds only names.'),
+    el('p', { class: 'soft' },
+      'This applies only if an administrator has turned on search in contents, and never to an encrypted space.'),
+  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+    await send('PUT', url, { SearchInContents: 'contents' in values });
+    dialog.close();
   }));
 }
 

@@ -4,6 +4,7 @@ import { ldap } from './settings/ldap.js';
 import { links } from './settings/links.js';
 import { mail } from './settings/mail.js';
 import { rules } from './settings/rules.js';
+import { search } from './settings/search.js';
 import { secondFactor } from './settings/second-factor.js';
 import { server } from './settings/server.js';
 import { signOn } from './settings/sign-on.js';
@@ -15,6 +16,7 @@ export const settings = {
   sections: {
     rules,
     links,
+    search,
     'sign-on': signOn,
     ldap,
     'second-factor': secondFactor,

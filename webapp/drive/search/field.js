@@ -1,8 +1,9 @@
 // The search field. Its results replace the list while the user types; a whole search is one step in the history.
 
-import { icon } from '../shared/icons.js';
-import { currentAddress } from './address.js';
-import { focusList } from './list.js';
+import { icon } from '../../shared/icons.js';
+import { currentAddress } from '../address.js';
+import { focusList } from '../list.js';
+import { currentQuery, hasFilters, queryHash } from './query.js';
 
 const TYPING_PAUSE = 200; // ms
 const field = document.getElementById('search');
@@ -12,8 +13,8 @@ let hashBefore = '#';
 export const focusSearch = () => field.focus();
 
 /** Makes the field agree with the address, unless the user has typed more since. */
-export function showSearchText({ names: [name, ...rest] }) {
-  const text = name === 'search' ? rest.join('/') : '';
+export function showSearchText() {
+  const text = currentQuery()?.text ?? '';
   if (timer === null && text !== field.value.trim()) {
     field.value = text;
   }
@@ -22,14 +23,12 @@ export function showSearchText({ names: [name, ...rest] }) {
 function search() {
   clearTimeout(timer);
   timer = null;
-  const { hash, names } = currentAddress();
-  const text = field.value.trim();
-  const results = `#search/${encodeURIComponent(text)}`;
-  if (names[0] === 'search') {
-    location.replace(text ? results : hashBefore);
-  } else if (text) {
-    hashBefore = hash;
-    location.assign(results);
+  const query = { ...currentQuery(), text: field.value.trim() };
+  if (currentQuery()) {
+    location.replace(query.text || hasFilters(query) ? queryHash(query) : hashBefore);
+  } else if (query.text) {
+    hashBefore = currentAddress().hash;
+    location.assign(queryHash(query));
   }
 }
 

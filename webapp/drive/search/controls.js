@@ -1,0 +1,58 @@
+// The filters above the results of a search, and the button below them.
+
+import { el, replaceIfChanged } from '../../shared/dom.js';
+import { button, form, openDialog, submit } from '../../shared/forms.js';
+import { peopleField } from '../people-field.js';
+import { FILTERS } from './choices.js';
+import { currentQuery, hasFilters, queryHash } from './query.js';
+
+const OTHER_PERSON = '*'; // no account has this name
+const [bar, list, more] = ['filters', 'list', 'more-results'].map((id) => document.getElementById(id));
+let lastFolder = null;
+
+/** Must be called for every view, before its list is drawn. */
+export function showSearchControls(view) {
+  const query = currentQuery();
+  bar.hidden = !query;
+  more.hidden = !view.showMore;
+  more.onclick = view.showMore;
+  list.classList.toggle('has-passages', view.items.some((item) => item.Passage));
+  if (query) {
+    showFilters(query);
+  } else {
+    lastFolder = view.folder;
+  }
+}
+
+function showFilters(query) {
+  const focused = bar.querySelector('select:focus')?.name;
+  replaceIfChanged(bar, FILTERS.map((filter) => menu(filter, query)), hasFilters(query)
+    && button('Clear filters', () => location.replace(queryHash({ text: currentQuery().text })), 'quiet'));
+  for (const select of bar.querySelectorAll('select')) {
+    select.selectedIndex = Math.max(0, [...select.options].findIndex(({ value }) => value === query[select.name]));
+    if (select.name === focused) {
+      select.focus();
+    }
+  }
+}
+
+function menu({ name, label, any, choices }, query) {
+  const change = ({ target }) => (target.value === OTHER_PERSON ? askPerson() : setFilter(name, target.value));
+  return el('select', { name, 'aria-label': label, change }, el('option', { value: '' }, any),
+    choices(query[name], lastFolder).map(({ value, text }) => el('option', { value }, text)),
+    name === 'by' && el('option', { value: OTHER_PERSON }, 'By another person…'));
+}
+
+const setFilter = (name, value) => location.replace(queryHash({ ...currentQuery(), [name]: value }));
+
+function askPerson() {
+  showFilters(currentQuery()); // the menu shows its old choice if the user cancels
+  const dialog = openDialog('Last changed by');
+  const person = peopleField('Person', []);
+  person.classList.add('person-filter');
+  person.querySelector('input').placeholder = 'Account name';
+  dialog.show(form([person], [button('Cancel', dialog.close), submit('Show files')], ({ name }) => {
+    dialog.close();
+    setFilter('by', name.trim().toLowerCase());
+  }));
+}
