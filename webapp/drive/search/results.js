@@ -1,6 +1,7 @@
 // The view with the results of a search, in the server's order: the best match first.
 
 import { withoutFinderFiles } from '../../shared/finder.js';
+import { sentence } from '../../shared/format.js';
 import { button } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { locationOf, topFolders } from '../account.js';
@@ -10,6 +11,7 @@ import { parametersOf } from './choices.js';
 import { currentQuery, hasFilters, queryHash } from './query.js';
 
 const PAGE_SIZE = 50;
+const REFUSALS = [400, 403, 404]; // of the words, the folder or the person in a query
 let extended = null; // {hash, pageCount, loadedPages} of the last search in which the user asked for more
 
 export async function search(accountLoaded) {
@@ -17,7 +19,19 @@ export async function search(accountLoaded) {
   if (query.folder) {
     await accountLoaded; // the name of an encrypted folder must not be sent
   }
-  const pages = await loadPages(query);
+  const view = { title: query.text ? `Results for “${query.text}”` : 'Search', isOrdered: true,
+    column: { title: 'Location', text: locationOf } };
+  try {
+    return { ...view, ...results(query, await loadPages(query)) };
+  } catch (failure) {
+    if (!REFUSALS.includes(failure.status)) {
+      throw failure;
+    }
+    return { ...view, items: [], empty: ['search', 'Nothing found', sentence(failure.message)] };
+  }
+}
+
+function results(query, pages) {
   const items = itemsOf(pages);
   const { Next, Contents } = pages.at(-1) ?? {};
   const isIndexing = Contents === 'indexing' && query.text !== '';
@@ -25,8 +39,7 @@ export async function search(accountLoaded) {
     extended = { hash: queryHash(query), pageCount: pages.length + 1, loadedPages: [...pages] };
     reload(items.at(-1)?.key);
   };
-  return { title: query.text ? `Results for “${query.text}”` : 'Search', items, isOrdered: true,
-    column: { title: 'Location', text: locationOf }, showMore: Next ? showMore : null,
+  return { items, showMore: Next ? showMore : null,
     about: [isIndexing && 'Some files are still being indexed, so words in them are not found yet.',
       pages.some((page) => !page.IsComplete) && 'There may be more. Add words or filters to find them.']
       .filter(Boolean).join(' ') || null,

@@ -64,8 +64,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
-            new Group("Everyday commands", "login", "ls", "find", "cp", "sync", "mv", "rm", "restore", "share"),
-            new Group("More for files", "mkdir", "cat", "rewind", "shares", "edit-share", "unshare", "get",
+            new Group("Everyday commands", "login", "ls", "cp", "sync", "mv", "rm", "restore", "share"),
+            new Group("More for files", "find", "mkdir", "cat", "rewind", "shares", "edit-share", "unshare", "get",
                     "spaces", "logout"),
             new Group("Keys and storage", "encryption", "access-key", "webhook", "storage", "member"),
             new Group("Server", "serve", "demo", "admin-link", "status", "slots"),

@@ -12,7 +12,7 @@ public enum TextFormat {
     HTML("x?html?", "text/html|application/xhtml\\+xml"),
     /** Includes the older binary formats, so that their owners learn why there is no text. */
     OFFICE("(doc|xls|ppt|pps)[xm]?|(dot|xlt|pot)[xm]|o[dt][tspg]",
-            "application/(msword|vnd\\.(ms-excel|ms-powerpoint|openxmlformats-officedocument|oasis\\.opendocument).*)"),
+            "application/(msword|vnd\\.(ms-(excel|powerpoint)|openxmlformats|oasis\\.opendocument).*)"),
     PLAIN("te?xt|md|markdown|rst|adoc|org|tex|bib|log|[ct]sv|jsonl?|xml|ya?ml|toml|ini|cfg|conf|properties|srt|vtt"
             + "|ics|vcf|diff|patch|sql|s?css|[cm]?js|jsx|tsx?|vue|java|kts?|scala|groovy|gradle|[ch](pp)?|cc|cs|go|rs"
             + "|swift|dart|py|rb|php|p[lm]|lua|r|hs|clj|exs?|erl|(ba|z)?sh|bat|ps1|mk|cmake|proto|tf",
