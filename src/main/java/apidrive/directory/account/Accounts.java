@@ -205,6 +205,9 @@ public final class Accounts {
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
                     actor);
             Origins.delete(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()));  // if suspended
+            if (disables) {
+                Origins.delete(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()));
+            }
             Suspension.ofLostRights(connection, account.id(), actor);
             Suspension.ofAccount(connection, account.id(), false);
         });
@@ -235,8 +238,8 @@ public final class Accounts {
             Origins.update(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), isAdministrator,
                     actor);
         }
-        if (isDisabled || account.isDisabled()) {
-            Origins.update(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), !isDisabled, actor);
+        if (account.isDisabled() && !isDisabled) {  // disabling keeps the origins, or it would hide a takeover
+            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
         }
         String displayName = Account.label(update.displayName().orElse(account.displayName()));
         if (isAdministrator != account.isAdministrator() || isDisabled != account.isDisabled()

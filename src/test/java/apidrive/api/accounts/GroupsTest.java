@@ -306,6 +306,19 @@ class GroupsTest {
     }
 
     @Test
+    void disabling_an_account_does_not_hide_its_takeover_from_the_review() {
+        SyncApp robbed = newAdministrator();
+        robbed.browser().ok("POST", "/api/admin/accounts/" + editor.name() + "/password-link");
+        robbed.browser().ok("PUT", "/api/admin/accounts/" + editor.name(), "IsDisabled", true);
+
+        TestClient owner = reset(robbed);
+
+        assertThat(owner.get(REVIEW).text()).contains(editor.name());
+        removeInReview(owner, editor);
+        assertThat(owner.get(REVIEW).text()).doesNotContain(editor.name());
+    }
+
+    @Test
     void removing_a_member_in_the_review_suspends_its_links_and_members() {
         SyncApp robbed = newAdministrator();
         SyncApp first = SyncApp.invite(admin, "first");
@@ -315,9 +328,7 @@ class GroupsTest {
         String link = createLink(first.browser(), team + "/plan");
         TestClient owner = reset(robbed);
 
-        owner.ok("POST", REVIEW + "/remove", "Ids", entries(owner.ok("GET", REVIEW)).stream()
-                .filter(item -> item.text("Name").orElse("").equals(first.name()))
-                .map(item -> item.text("Id").orElseThrow()).toList());
+        removeInReview(owner, first);
 
         stranger.get(link).is(404);
         second.browser().get(file).is(404);
@@ -435,6 +446,12 @@ class GroupsTest {
     private void appointManager(SyncApp administrator, SyncApp person) {
         administrator.browser().ok("PUT",
                 "/api/admin/accounts/" + team + "/members/" + person.name() + "?role=manager");
+    }
+
+    private static void removeInReview(TestClient reviewer, SyncApp person) {
+        reviewer.ok("POST", REVIEW + "/remove", "Ids", entries(reviewer.ok("GET", REVIEW)).stream()
+                .filter(item -> item.text("Name").orElse("").equals(person.name()))
+                .map(item -> item.text("Id").orElseThrow()).toList());
     }
 
     private static SyncApp newAdministrator() {
