@@ -27,7 +27,8 @@ export function usage(space, action) {
     el('ul', {},
       parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
         `${PARTS[part]} ${bytes(space[part])}`))),
-    history(space), space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space), action && el('p', {}, action));
+    history(space), space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space),
+    action && el('p', { class: 'actions' }, action));
 }
 
 function history(space) {

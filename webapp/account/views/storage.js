@@ -31,7 +31,7 @@ async function card(space, isManaged, providers, reload) {
       el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
         'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
     usage(space, isManaged && [button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space)),
-      ' ', button('Search in contents…', () => editSearch(space), '', titleOf(space))]),
+      button('Search in contents…', () => editSearch(space), '', titleOf(space))]),
     isManaged && await spaceStorage(space.Name, titleOf(space), providers));
 }
 

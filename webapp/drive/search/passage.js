@@ -6,13 +6,10 @@ const MAX_LEAD = 24; // characters before the first match, so that a phone's lin
 
 /** `pieces` is the Passage of a search result. */
 export function passage(pieces) {
-  const hasMatch = pieces.some(({ IsMatch }) => IsMatch);
-  return el('span', { class: 'passage', dir: 'auto' }, pieces.map(({ Text, IsMatch }, index) => {
-    if (IsMatch) {
-      return el('mark', {}, Text);
-    }
-    return index === 0 && hasMatch ? lastWords(Text) : Text;
-  }));
+  const firstMatch = Math.max(0, pieces.findIndex(({ IsMatch }) => IsMatch));
+  return el('span', { class: 'passage', dir: 'auto' },
+    lastWords(pieces.slice(0, firstMatch).map(({ Text }) => Text).join('')),
+    pieces.slice(firstMatch).map(({ Text, IsMatch }) => (IsMatch ? el('mark', {}, Text) : Text)));
 }
 
 function lastWords(text) {

@@ -5,10 +5,15 @@ import { form, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { card, el, facts, intro } from '../../dom.js';
 
+const REFRESH_MS = 5_000;
+
 export const search = {
   title: 'Search',
-  async show(view, { notify, reload }) {
-    const [policy, index] = await Promise.all([api.get('policy'), api.get('search')]);
+  async show(view, { attempt, notify, reload }) {
+    const policy = await api.get('policy');
+    const index = el('div');
+    const refresh = async () => index.replaceChildren(figures(await api.get('search'), policy.SearchInContents));
+    await refresh();
     const choice = form([
       option('Search in the contents of files',
         { type: 'checkbox', name: 'contents', checked: policy.SearchInContents },
@@ -23,17 +28,19 @@ export const search = {
       notify(`Search in contents is ${'contents' in values ? 'on' : 'off'}.`);
     });
     view.replaceChildren(intro('People can always search for names. You decide whether they also find words in files'),
-      el('section', { class: 'card rules' }, choice), figures(index, policy.SearchInContents));
+      el('section', { class: 'card rules' }, choice), card('Index', index));
+    const timer = setInterval(() => attempt(refresh), REFRESH_MS);
+    return () => clearInterval(timer);
   },
 };
 
 function figures({ HasTrigramIndex, Indexed, Waiting, Failed, Bytes }, isOn) {
   const unlessZero = (number) => (number > 0 ? count(number) : null);
-  return card('Index', facts([
+  return facts([
     ['Names', HasTrigramIndex ? 'Indexed' : 'Searched more slowly, because PostgreSQL lacks the extension pg_trgm'],
     ['Files indexed', isOn ? count(Indexed) : unlessZero(Indexed)],
     ['Files waiting', unlessZero(Waiting)],
     ['Files without readable text', unlessZero(Failed)],
     ['Size', Indexed > 0 ? bytes(Bytes) : null],
-  ]));
+  ]);
 }

@@ -16,6 +16,7 @@ import javax.xml.stream.XMLStreamReader;
  */
 final class XmlElement {
     private static final int MAX_DEPTH = 200;  // of elements; visitors recurse
+    private static final int NO_LIMIT = 0;
 
     private final XMLStreamReader reader;
     private final String name;
@@ -36,6 +37,9 @@ final class XmlElement {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
+        // These limits also count each &amp;, and newer JDKs set them low. Without a DTD, no entity can grow.
+        factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", NO_LIMIT);
+        factory.setProperty("jdk.xml.totalEntitySizeLimit", NO_LIMIT);
         XMLStreamReader reader = factory.createXMLStreamReader(xml);
         while (!reader.isStartElement()) {
             reader.next();

@@ -53,7 +53,7 @@ class SearchPageIT extends PageFixture {
 
         awaitNames("notice.txt", "lease.txt");
         assertThat(browser.find(".passage mark").getText()).isEqualTo("notice");
-        assertThat(browser.find(".passage").getText()).contains("<b>three");
+        assertThat(browser.find(".passage").getText()).startsWith("… in writing with a notice of <b>three");
         browser.assertFitsAndIsAccessible("search-passages");
 
         browser.open(node.uri("/account/#storage"));
