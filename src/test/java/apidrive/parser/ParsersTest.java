@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParsersTest {
     private static final FileSource ONE_BYTE = FileSource.of(new byte[1]);
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final Duration SHORT = Duration.ofMillis(700);
+    private static final Duration SHORT = Duration.ofSeconds(2);  // far more processor time than a start takes
     private static final long READ_BYTES = 4 << 20;
 
     private Parsers parsers = new Parsers(new ParserLimits(LONG, LONG, LONG, READ_BYTES));

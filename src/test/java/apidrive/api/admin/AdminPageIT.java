@@ -112,6 +112,15 @@ class AdminPageIT {
     }
 
     @Test
+    void says_which_programs_make_thumbnails() {
+        browser.show("servers");
+
+        browser.awaitText("heif-convert");
+        browser.awaitText("videos have thumbnails");
+        browser.screenshot("admin-converters");
+    }
+
+    @Test
     void an_open_network_adds_a_server_without_a_token() {
         browser.show("servers");
         browser.click("Add a server");
