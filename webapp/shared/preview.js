@@ -6,12 +6,13 @@ import { icon } from './icons.js';
 import { kindOf } from './preview/kinds.js';
 import { markdown } from './preview/markdown.js';
 import { audio, picture, video } from './preview/media.js';
+import { office } from './preview/office.js';
 import { pdf } from './preview/pdf.js';
 import { NoPreview } from './preview/source.js';
 import { table } from './preview/table.js';
-import { officeText, plainText } from './preview/text.js';
+import { plainText } from './preview/text.js';
 
-const PREVIEWS = { video, audio, picture, pdf, markdown, table, office: officeText, text: plainText };
+const PREVIEWS = { video, audio, picture, pdf, markdown, table, office, text: plainText };
 const CANNOT_SHOW = 'This file cannot be shown here. It may be damaged, or have a format that this browser does not '
   + 'know. Download it to open it.';
 

@@ -13,19 +13,25 @@ const NUMBER = /^[-+]?\d[\d.,]*$/;
 export async function table(file, signal) {
   const [{ text, isCut }, papa] = await Promise.all([readStart(file, MAX_BYTES, signal), loadLibrary()]);
   const { data } = papa.parse(text, { delimiter: /\.tsv$/i.test(file.Name) ? '\t' : '', skipEmptyLines: true });
+  return limitedTable(data, { isCut, hasTitles: true });
+}
+
+/** Shows as many of the rows in `data` as the limits allow. If `isCut`, the last one may be incomplete. */
+export function limitedTable(data, { isCut, hasTitles }) {
   const complete = (isCut && data.length > 1 ? data.slice(0, -1) : data).slice(0, MAX_ROWS);
   const widest = Math.max(1, ...complete.map((row) => row.length));
   const width = Math.min(widest, MAX_COLUMNS);
   const rows = complete.slice(0, MAX_CELLS / width);
-  return [sheet('div', 'cells', draw(rows, width)),
+  return [sheet('div', 'cells', hasTitles ? draw(rows.slice(1), width, rows[0]) : draw(rows, width)),
     (isCut || rows.length < data.length || width < widest) && cutNote()];
 }
 
-function draw([titles = [], ...rows], width) {
+function draw(rows, width, titles) {
   const classes = Array.from({ length: width },
     (_, column) => rows.every((row) => !row[column] || NUMBER.test(row[column])) && 'number');
   const line = (tag, row) => el('tr', {}, classes.map((kind, column) => el(tag, { class: kind }, row[column])));
-  return el('table', {}, el('thead', {}, line('th', titles)), el('tbody', {}, rows.map((row) => line('td', row))));
+  return el('table', {}, titles && el('thead', {}, line('th', titles)),
+    el('tbody', {}, rows.map((row) => line('td', row))));
 }
 
 /** The library is not a module. */

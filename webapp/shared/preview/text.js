@@ -1,11 +1,10 @@
-// Shows plain text, and the text that the server finds in an office file.
+// Shows plain text, and decodes the text for other previews.
 
 import { el } from '../dom.js';
 import { declaredEncoding } from './kinds.js';
-import { NoPreview, converted, plainUrl, request } from './source.js';
+import { plainUrl, request } from './source.js';
 
 const MAX_BYTES = 65_536;
-const MAX_OFFICE_CHARACTERS = 200_000; // about 80 pages; the layout of more takes seconds on a phone
 const BYTE_ORDER_MARKS = { 'utf-8': [0xef, 0xbb, 0xbf], 'utf-16le': [0xff, 0xfe], 'utf-16be': [0xfe, 0xff] };
 
 export const cutNote = () => el('p', {}, 'This is only the beginning. Download the file to read all of it.');
@@ -17,16 +16,6 @@ export const sheet = (tag, kind, content) => el(tag,
 export async function plainText(file, signal) {
   const { text, isCut } = await readStart(file, MAX_BYTES, signal);
   return [sheet('pre', 'plain', text), isCut && cutNote()];
-}
-
-export async function officeText(file, signal) {
-  const { Text, IsComplete } = await (await converted(file, 'text', signal)).json();
-  if (Text.trim() === '') {
-    throw new NoPreview('This file has no text to show. Download it to open it.');
-  }
-  return [sheet('div', 'office', Text.slice(0, MAX_OFFICE_CHARACTERS)),
-    IsComplete && Text.length <= MAX_OFFICE_CHARACTERS
-      ? el('p', {}, 'This is only the text, without layout and pictures.') : cutNote()];
 }
 
 /** Decodes the first `limit` bytes of a file. Resolves with {text, isCut}. */

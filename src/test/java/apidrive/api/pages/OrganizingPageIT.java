@@ -23,6 +23,7 @@ class OrganizingPageIT extends DrivePageFixture {
     void a_folder_of_pictures_is_a_grid_until_the_list_is_chosen() throws IOException {
         byte[] picture = SampleFiles.picture();
         IntStream.rangeClosed(1, 6).forEach(number -> mara.put(FILES + "Photos/" + number + ".png", picture).is(201));
+        browser.driver.get("about:blank");  // no message of another test covers a tile
         open("Photos", "Drafts/a.txt", "route.txt");
         awaitScript("[...document.querySelectorAll('.is-grid img')].filter((one) => one.naturalWidth === 320)"
                 + ".length === 6");

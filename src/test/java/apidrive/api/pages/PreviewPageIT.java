@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.drive.Pictures;
+import apidrive.parser.text.TestDocuments;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
@@ -95,6 +96,23 @@ class PreviewPageIT extends DrivePageFixture {
         assertThat(texts(".cells th")).containsExactly("a,b", "c");
         assertThat(texts(".cells tr")).hasSize(1_000);
         browser.awaitText("This is only the beginning");
+    }
+
+    @Test
+    void a_word_file_shows_its_text_in_a_folder_and_behind_a_link() throws IOException {
+        view("offer.docx", TestDocuments.word("<p><r><t>A new &lt;roof></t></r></p>"));
+        browser.awaitText("A new <roof>");
+
+        browser.open(node.uri(createLink(mara, "mara/offer.docx")));
+        browser.awaitText("A new <roof>");
+        browser.screenshot("preview-word");
+    }
+
+    @Test
+    void the_text_of_a_spreadsheet_is_a_table() throws IOException {
+        view("costs.xlsx", TestDocuments.word("<p><r><t>Roof</t><tab/><t>900</t></r></p>"));  // gives the same text
+
+        assertThat(texts(".cells td")).containsExactly("Roof", "900");
     }
 
     @Test
