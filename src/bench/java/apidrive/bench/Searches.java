@@ -67,6 +67,8 @@ record Searches(Testbed testbed) implements Section {
         addNames(table, client, "names");
         add(table, client, "contents: a rare word", () -> rare() + "&in=contents");
         add(table, client, "contents: two frequent words", () -> frequent() + "+" + frequent() + "&in=contents");
+        add(table, client, "contents: the same as a phrase",
+                () -> "%22" + frequent() + "+" + frequent() + "%22&in=contents");
         add(table, client, "contents: a word of all documents", () -> WORDS.get(1) + "&in=contents");
         add(table, client, "names and contents: a rare word", Searches::rare);
         addRow(table, "until a new document is found", NEW_TARGET_MILLIS, timeNewDocuments(client));

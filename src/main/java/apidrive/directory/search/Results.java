@@ -36,14 +36,15 @@ final class Results {
         this.page = new PageBuilder<>(PageLimit.ofAnswer(limit), Match::textBytes);
     }
 
-    /** Adds matches until the page is full or there are no more. After a failure, a second call goes on from there. */
+    /** Adds matches until the page is full or there are no more. After a failure, a second call goes on. */
     Page<Match> fill(Connection connection, Scope scope) throws SQLException {
         if (position.field() == Query.Field.NAMES && query.fields().contains(Query.Field.NAMES)) {
             Sql.first(connection, ALLOW_SCANS, row -> row, true);
             addAll(connection, new NameSource(connection, query, scope), position);
         }
         Scope withText = scope.withText();
-        if (query.fields().contains(Query.Field.CONTENTS) && query.terms().hasWords() && !withText.places().isEmpty()) {
+        boolean wantsContents = query.fields().contains(Query.Field.CONTENTS) && query.terms().hasWords();
+        if (wantsContents && !withText.places().isEmpty()) {
             Sql.first(connection, ALLOW_SCANS, row -> row, false);
             addAll(connection, new TextSource(connection, query, withText, isBlocked),
                     position.field() == Query.Field.CONTENTS ? position : Cursor.first(Query.Field.CONTENTS));

@@ -101,13 +101,13 @@ record Scope(List<Place> places) {
         }).toList();
     }
 
-    Search.TextState textState(Connection connection) throws SQLException {
+    TextState textState(Connection connection) throws SQLException {
         int[] spaces = withText().places.stream().mapToInt(place -> place.top().space()).distinct().toArray();
         if (spaces.length == 0) {
-            return Search.TextState.OFF;
+            return TextState.OFF;
         }
-        return Sql.first(connection, IS_INDEXING, row -> Search.TextState.INDEXING, spaces)
-                .orElse(Search.TextState.READY);
+        return Sql.first(connection, IS_INDEXING, row -> TextState.INDEXING, spaces)
+                .orElse(TextState.READY);
     }
 
     private static Sql.Reader<Place> reader(Kind kind) {

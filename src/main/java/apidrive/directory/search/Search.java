@@ -34,11 +34,6 @@ public final class Search {
     private static final Duration MAX_CATCH_UP = Duration.ofSeconds(1);
     private static final int MAX_RUNNING = 2;  // each search keeps a processor of the database busy
 
-    /** Whether contents were searched in any of the places, and whether files there still wait for the index. */
-    public enum TextState {
-        OFF, INDEXING, READY
-    }
-
     /**
      * A page of matches, the best first.
      *

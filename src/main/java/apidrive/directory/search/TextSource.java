@@ -22,10 +22,11 @@ import apidrive.directory.search.words.Passage;
 /**
  * Proposes the documents that have all words. Those in which they are frequent and close together come first.
  *
- * <p>Ranking reads all words of a document, which would take seconds for a word that most documents have. So the newest
- * 500 candidates are ranked and listed, then the next 500, and so on.
+ * <p>Ranking reads all words of a document, which would take seconds for a word that most documents have. So the
+ * newest 500 candidates are ranked and listed, then the next 500, and so on.
  */
-record TextSource(Connection connection, Query query, Scope scope, Predicate<ChunkId> isBlocked) implements Source {
+record TextSource(Connection connection, Query query, Scope scope, Predicate<ChunkId> isBlocked)
+        implements Source {
     private static final int RANKED = 500;
     /** Most passages are near the beginning, and PostgreSQL decompresses only as much as is read. */
     private static final int BEGINNING = 20_000;  // characters
@@ -39,6 +40,10 @@ record TextSource(Connection connection, Query query, Scope scope, Predicate<Chu
              CROSS JOIN LATERAL (SELECT parent FROM directory.search_name
                                   WHERE space = found.space AND entry = found.entry AND ? LIMIT 1) AS named
              WHERE ? ORDER BY entry DESC LIMIT ?""";
+    /** Reads all words of the document, so CASE checks the place first. */
+    private static final String THEN_PHRASES = """
+            CASE WHEN ? THEN (SELECT words @@ ?::tsquery FROM directory.text_file
+                               WHERE space = found.space AND entry = found.entry) END""";
     /** The option 1 divides by the logarithm of the length. */
     private static final String RANK = """
             SELECT * FROM unnest(?::integer[], ?::bigint[]) AS given (space, entry)
@@ -68,9 +73,8 @@ record TextSource(Connection connection, Query query, Scope scope, Predicate<Chu
         }
         String beginning = text(found.state(), BEGINNING);
         boolean isCut = beginning.length() >= BEGINNING;
-        // Without its last word, which may be cut, and could then match wrongly.
-        Optional<Passage> passage =
-                Passage.find(isCut ? beginning.substring(0, beginning.lastIndexOf(' ') + 1) : beginning, query.terms());
+        String wholeWords = isCut ? beginning.substring(0, beginning.lastIndexOf(' ') + 1) : beginning;
+        Optional<Passage> passage = Passage.find(wholeWords, query.terms());
         if (passage.isEmpty() && isCut) {
             passage = Passage.find(text(found.state(), ALL), query.terms());
         }
@@ -84,8 +88,10 @@ record TextSource(Connection connection, Query query, Scope scope, Predicate<Chu
                 NameSource.nameIsLike(query.terms().likePatternTerms()), isListedByName);
         List<EntryId> all = new ArrayList<>();
         for (Area area : scope.areas()) {
+            Fragment fits = query.terms().phrasesQuery()
+                    .map(phrases -> Fragment.of(THEN_PHRASES, area.condition(), phrases)).orElse(area.condition());
             all.addAll(Fragment.of(NEWEST, query.terms().allWordsQuery(), area.spaces(), belowEntry, condition,
-                    area.condition(), RANKED).rows(connection, TextSource::id));
+                    fits, RANKED).rows(connection, TextSource::id));
         }
         return all.stream().distinct().sorted(Comparator.comparingLong(EntryId::entry).reversed()).limit(RANKED)
                 .toList();

@@ -116,7 +116,8 @@ class ContentSearchTest {
         ada.client().ok("POST", ada.url("trashed.txt") + "?trash");
         assertThat(ada.find("forbidden")).isEmpty();
 
-        ada.client().ok("DELETE", ada.url("") + "?trash");
+        String trash = ada.url("") + "?trash";
+        ada.client().ok("DELETE", trash + "=" + ada.client().get(trash).one("Entries.Number"));
         await().until(() -> rows() == 1);
     }
 

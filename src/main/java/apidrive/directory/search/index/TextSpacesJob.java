@@ -19,7 +19,8 @@ public final class TextSpacesJob implements Job {
     private static final int TEXT_BATCH = 100;  // each has up to a few MB
     /** Spaces take turns. A deleted space has a row only on one side of the join. */
     private static final String NEXT = """
-            SELECT space, has_text FROM directory.searchable_space FULL JOIN directory.text_space AS begun USING (space)
+            SELECT space, has_text
+              FROM directory.searchable_space FULL JOIN directory.text_space AS begun USING (space)
              WHERE (has_text IS TRUE) <> (begun.space IS NOT NULL) OR queued_up_to IS NOT NULL
              ORDER BY space <= ?, space LIMIT 1""";
     private static final String CREATE_AND_LOCK = """

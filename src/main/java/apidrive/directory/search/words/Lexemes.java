@@ -16,16 +16,20 @@ import apidrive.directory.search.words.Tokenizer.Token;
  * script is joined with the next one, because such pairs are about as selective as words.
  */
 public final class Lexemes {
+    /** The operand for a vector that lacks some positions, because its text is long. No word has this lexeme. */
+    static final String LACKS_POSITIONS = "'~'";
+
     private static final int MAX_BYTES = 1_000_000;  // of lexemes and positions; PostgreSQL refuses 1 MiB
     private static final int MAX_LEXEME_BYTES = 2_000;  // PostgreSQL refuses 2 KiB
     private static final int LAST_POSITION = 16_383;  // PostgreSQL's limit
-    private static final int MAX_POSITIONS = 5;  // further ones hardly change the rank
+    private static final int MAX_POSITIONS = 255;  // of one lexeme; PostgreSQL's limit
     private static final int POSITION_BYTES = 2;
     private static final int COUNT_BYTES = 3;  // the number of a lexeme's positions, and its padding
 
     private final Map<String, int[]> positions = new HashMap<>();
     private int position;
     private int bytes;
+    private boolean lacksPositions;
 
     private Lexemes() {
     }
@@ -43,7 +47,7 @@ public final class Lexemes {
         return lexemes.toVector();
     }
 
-    /** Returns operands of a {@code tsquery}. The vector of each text that contains the phrase matches all of them. */
+    /** Returns operands of a {@code tsquery}. Each text that contains the phrase has them in a row. */
     static List<String> operands(Phrase phrase) {
         List<Token> tokens = phrase.tokens();
         List<String> operands = new ArrayList<>();
@@ -74,11 +78,13 @@ public final class Lexemes {
             all[earlier.length] = position;
             bytes += POSITION_BYTES;
             positions.put(lexeme, all);
+        } else {
+            lacksPositions = true;
         }
     }
 
     private String toVector() {
-        StringBuilder vector = new StringBuilder();
+        StringBuilder vector = new StringBuilder(lacksPositions || position == LAST_POSITION ? LACKS_POSITIONS : "");
         positions.forEach((lexeme, places) -> {
             vector.append(' ').append(quoted(lexeme));
             for (int i = 0; i < places.length; i++) {

@@ -3,6 +3,7 @@ package apidrive.directory.search.words;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -76,7 +77,7 @@ public final class Terms {
                 .filter(words -> !words.isBlank()).toList();
     }
 
-    /** Returns a {@code tsquery} for documents with all words. Only {@link Passage#find} checks their order. */
+    /** Returns a {@code tsquery} for documents with all words. */
     public String allWordsQuery() {
         return tsquery(" & ");
     }
@@ -84,6 +85,16 @@ public final class Terms {
     /** Returns a {@code tsquery} for documents with any of the words. */
     public String anyWordQuery() {
         return tsquery(" | ");
+    }
+
+    /**
+     * Returns a {@code tsquery} for documents that have the words of each phrase in a row; empty if each is one word.
+     * It also matches all long documents, for which only {@link Passage#find} can decide.
+     */
+    public Optional<String> phrasesQuery() {
+        return phrases.stream().map(Lexemes::operands).filter(operands -> operands.size() > 1)
+                .map(operands -> String.join(" <-> ", operands)).reduce((left, right) -> left + " & " + right)
+                .map(all -> all + " | " + Lexemes.LACKS_POSITIONS);
     }
 
     List<Phrase> phrases() {

@@ -42,7 +42,7 @@ class PassageTest {
             """)
     void marks_the_words_of_the_query(String text, String query, String expected) {
         assertThat(passage(text, query)).isEqualTo(Optional.ofNullable(expected));
-        assertThat(expected == null || isProposed(text, query)).isTrue();
+        assertThat(isProposed(text, query)).isEqualTo(expected != null);
     }
 
     @Test
@@ -72,7 +72,9 @@ class PassageTest {
     }
 
     private static boolean isProposed(String text, String query) {
+        Terms terms = Terms.parse(query);
+        String tsquery = terms.allWordsQuery() + terms.phrasesQuery().map(" & (%s)"::formatted).orElse("");
         return new Database(DATABASE.superuser()).first("SELECT ?::tsvector @@ ?::tsquery", row -> row.getBoolean(1),
-                Lexemes.vector(text), Terms.parse(query).allWordsQuery()).orElseThrow();
+                Lexemes.vector(text), tsquery).orElseThrow();
     }
 }
