@@ -20,7 +20,8 @@ public final class ThumbnailCleanupJob implements Job {
     private static final int BATCHES_PER_SPACE = 10;
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Duration FAILURE_LIFETIME = Duration.ofDays(30);  // a newer decoder may then read the file
-    private static final String DELETE_FAILURES = "DELETE FROM directory.thumbnail WHERE side <= 0 AND stored_at < ?";
+    private static final String DELETE_FAILURES =
+            "DELETE FROM directory.thumbnail WHERE failure IS NOT NULL AND stored_at < ?";
     private static final String COUNT = """
             SELECT sum(bytes) OVER (), space, thumbnails
               FROM (SELECT space, count(*) AS thumbnails, sum(? + COALESCE(octet_length(picture), 0)) AS bytes
@@ -28,7 +29,7 @@ public final class ThumbnailCleanupJob implements Job {
              ORDER BY bytes DESC LIMIT 1""";
     private static final String DELETE_OLDEST = """
             DELETE FROM directory.thumbnail
-             WHERE (content, space, side) IN (SELECT content, space, side FROM directory.thumbnail
+             WHERE (content, space, kind) IN (SELECT content, space, kind FROM directory.thumbnail
                                                WHERE space = ? ORDER BY stored_at LIMIT ?)""";
 
     private record Usage(long totalBytes, int largestSpace, long rowsOfLargest) {

@@ -14,16 +14,16 @@ import org.slf4j.LoggerFactory;
 /** The stored thumbnails, and the reasons why contents have none, or no text. It checks no rights. Thread-safe. */
 public final class ThumbnailStore {
     private static final Logger LOG = LoggerFactory.getLogger(ThumbnailStore.class);
-    private static final int ANY_SIDE = 0;
+    private static final String ANY_PICTURE = "any picture";
     /** A content that was moved is in two spaces, and has the same key in both. */
     private static final String FIND = """
             SELECT picture, failure FROM directory.thumbnail
-             WHERE content = ? AND side IN (?, ?) ORDER BY side DESC LIMIT 1""";
+             WHERE content = ? AND kind IN (?, ?) ORDER BY failure NULLS FIRST LIMIT 1""";
     private static final String FIND_FAILURE =
-            "SELECT failure FROM directory.thumbnail WHERE content = ? AND side = ?";
+            "SELECT failure FROM directory.thumbnail WHERE content = ? AND kind = ?";
     /** Skips a content that is being deleted. */
     private static final String INSERT = """
-            INSERT INTO directory.thumbnail (space, content, side, stored_at, picture, failure)
+            INSERT INTO directory.thumbnail (space, content, kind, stored_at, picture, failure)
             SELECT space, content, ?, ?, ?, ? FROM directory.content WHERE content = ?
              LIMIT 1 FOR KEY SHARE SKIP LOCKED
                 ON CONFLICT DO NOTHING""";
@@ -45,7 +45,7 @@ public final class ThumbnailStore {
     /** Returns the picture with this maximum side in pixels. If there is none, throws the stored failure, if any. */
     public Optional<byte[]> find(FileVersion file, int side) throws UnreadableFile {
         Optional<Row> found = directory.first(FIND, row -> new Row(row.getBytes(1), row.getString(2)), file.content(),
-                side, ANY_SIDE);
+                pictureKind(side), ANY_PICTURE);
         if (found.map(Row::failure).isPresent()) {
             throw new UnreadableFile(found.get().failure());
         }
@@ -56,37 +56,41 @@ public final class ThumbnailStore {
     public void put(FileVersion file, int side, byte[] picture) {
         byte[] stored = key(file).map(key -> key.encryptSalted(picture)).orElse(picture);
         if (room.tryAdd(stored.length)) {
-            insert(file, side, new Row(stored, null));
+            insert(file, pictureKind(side), new Row(stored, null));
         }
     }
 
     /** Stores why a file has no thumbnail. Does nothing if there is no room or the database fails. */
     public void putFailure(FileVersion file, UnreadableFile failure) {
         if (room.tryAdd(0)) {
-            insert(file, ANY_SIDE, new Row(null, failure.getMessage()));
+            insert(file, ANY_PICTURE, new Row(null, failure.getMessage()));
         }
     }
 
     /** Returns the stored reason why a file has no text in this format. */
     public Optional<String> findTextFailure(FileVersion file, TextFormat format) {
-        return directory.first(FIND_FAILURE, row -> row.getString(1), file.content(), sideOf(format));
+        return directory.first(FIND_FAILURE, row -> row.getString(1), file.content(), textKind(format));
     }
 
     /** Stores why a file has no text in this format. Does nothing if there is no room or the database fails. */
     public void putTextFailure(FileVersion file, TextFormat format, UnreadableFile failure) {
         if (room.tryAdd(0)) {
-            insert(file, sideOf(format), new Row(null, failure.getMessage()));
+            insert(file, textKind(format), new Row(null, failure.getMessage()));
         }
     }
 
     /** Each format has a row of its own, because a new name can make a file readable. */
-    private static int sideOf(TextFormat format) {
-        return -1 - format.ordinal();
+    private static String textKind(TextFormat format) {
+        return "text " + format;
     }
 
-    private void insert(FileVersion file, int side, Row row) {
+    private static String pictureKind(int side) {
+        return "picture " + side;
+    }
+
+    private void insert(FileVersion file, String kind, Row row) {
         try {
-            directory.update(INSERT, side, clock.instant(), row.picture(), row.failure(), file.content());
+            directory.update(INSERT, kind, clock.instant(), row.picture(), row.failure(), file.content());
         } catch (RuntimeException e) {
             LOG.info("thumbnail not stored content={} reason={}", file.content(), e.toString());
         }

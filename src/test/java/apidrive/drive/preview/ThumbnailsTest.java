@@ -93,7 +93,7 @@ class ThumbnailsTest {
     @Test
     void answers_even_if_the_thumbnail_cannot_be_stored() {
         ada.put(FILES + "ada/unstored", PHOTO).is(201);
-        node.directory().execute("ALTER TABLE directory.thumbnail ADD CHECK (side <> 640)");
+        node.directory().execute("ALTER TABLE directory.thumbnail ADD CHECK (kind <> 'picture 640')");
 
         ada.get(FILES + "ada/unstored?thumbnail=640").is(200);
 
