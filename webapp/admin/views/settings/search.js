@@ -34,7 +34,7 @@ export const search = {
   },
 };
 
-function figures({ HasTrigramIndex, Indexed, Waiting, Failed, Bytes }, isOn) {
+function figures({ HasTrigramIndex, Indexed, Waiting, Failed, Bytes, FullSpaces }, isOn) {
   const unlessZero = (number) => (number > 0 ? count(number) : null);
   return facts([
     ['Names', HasTrigramIndex ? 'Indexed' : 'Searched more slowly, because PostgreSQL lacks the extension pg_trgm'],
@@ -42,5 +42,6 @@ function figures({ HasTrigramIndex, Indexed, Waiting, Failed, Bytes }, isOn) {
     ['Files waiting', unlessZero(Waiting)],
     ['Files without readable text', unlessZero(Failed)],
     ['Size', Indexed > 0 ? bytes(Bytes) : null],
+    ['Index full; a larger quota helps', FullSpaces.join(', ') || null],
   ]);
 }
