@@ -197,6 +197,8 @@ public final class Accounts {
     /**
      * Takes away the administrator's rights of an account that an intruder may control, and suspends everything that
      * it has set up. Throws NOT_FOUND.
+     *
+     * @param disables whether to disable it and end its credentials, so that enabling it lets no intruder back in
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
         new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
@@ -206,6 +208,7 @@ public final class Accounts {
                     actor);
             Origins.delete(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()));  // if suspended
             if (disables) {
+                new Revocation(connection, account.id(), Optional.empty()).endCredentials();
                 Origins.delete(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()));
             }
             Suspension.ofLostRights(connection, account.id(), actor);
@@ -271,6 +274,9 @@ public final class Accounts {
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (lock(connection, name).equals(account)) {
                 return;
+            }
+            if (email.isPresent() && !actor.account().equals(Optional.of(account.id()))) {  // it can reset the password
+                Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             }
             Audit.recordSuccess(connection, actor, "change-email", account.name());
             if (account.hasPassword()) {

@@ -24,7 +24,7 @@ public enum OriginKind {
     /** The default retentions of a space's buckets. Suspending one would leave new backups without a lock. */
     OBJECT_LOCK(false),
     ENCRYPTION_KEY(false),
-    /** An account that an administrator created, enabled, or made a password link for. */
+    /** An account that an administrator created, enabled, or gave a password link or an e-mail address. */
     ACCOUNT(false),
     /** The rights of an administrator, given to an account. Only {@link Suspension#ofAppointees} suspends them. */
     ADMINISTRATOR(false),

@@ -319,6 +319,20 @@ class GroupsTest {
     }
 
     @Test
+    void the_review_ends_a_takeover_by_an_address_that_was_removed_again() {
+        SyncApp robbed = newAdministrator();
+        String account = "/api/admin/accounts/" + editor.name();
+        robbed.browser().ok("PUT", account, "Email", "intruder@example.org");
+        robbed.browser().ok("PUT", account, "Email", null);
+
+        removeInReview(reset(robbed), editor);
+
+        admin.ok("PUT", account, "IsDisabled", false);
+        editor.client().get(file).is(401);
+        stranger.json("POST", "/api/drive/jwt", "Name", editor.name(), "Password", PASSWORD).is(401);
+    }
+
+    @Test
     void removing_a_member_in_the_review_suspends_its_links_and_members() {
         SyncApp robbed = newAdministrator();
         SyncApp first = SyncApp.invite(admin, "first");
