@@ -87,7 +87,8 @@ public final class ShareResource {
         if (password.isPresent() || limit.isPresent()) {
             throw MALFORMED.because("only a link can have a password or a download limit");
         }
-        return describe(shares.create(grant, subject(kind, fields), caller), Optional.empty(), shares.accessOf(caller));
+        Share share = shares.create(grant, subject(kind, fields), caller);
+        return describe(share, Optional.empty(), shares.accessOf(caller));
     }
 
     /** Changes the members that the body has; null removes an end, a password or a limit. A link keeps its URL. */
