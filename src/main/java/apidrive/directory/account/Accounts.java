@@ -275,7 +275,7 @@ public final class Accounts {
             if (lock(connection, name).equals(account)) {
                 return;
             }
-            if (email.isPresent() && !actor.account().equals(Optional.of(account.id()))) {  // it can reset the password
+            if (email.isPresent() && !actor.account().equals(Optional.of(account.id()))) {  // it gets reset links
                 Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             }
             Audit.recordSuccess(connection, actor, "change-email", account.name());
