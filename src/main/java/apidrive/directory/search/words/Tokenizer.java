@@ -2,7 +2,9 @@ package apidrive.directory.search.words;
 
 import java.lang.Character.UnicodeScript;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -20,6 +22,9 @@ public final class Tokenizer {
             UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO, UnicodeScript.KHMER,
             UnicodeScript.MYANMAR);
     private static final int FIRST_UNSPACED = 0xe00;  // Thai
+    /** Many Japanese words end in one of these marks, which Unicode assigns to no script. */
+    private static final String LONG_VOWELS = "ーｰ";
+    private static final int MAX_CACHED = 10_000;  // words: about 1 MB
     private static final int ZERO_WIDTH_SPACE = 0x200b;
 
     /**
@@ -33,6 +38,7 @@ public final class Tokenizer {
     }
 
     private final String text;
+    private final Map<String, String> spellings = new HashMap<>();
     private int at;
 
     Tokenizer(String text) {
@@ -60,12 +66,20 @@ public final class Tokenizer {
         at = text.offsetByCodePoints(start, 1);
         skipWhile(isUnspaced ? Tokenizer::isAttached : Tokenizer::continuesWord);
         String word = text.substring(start, boundary(text, Math.min(at, start + MAX_LENGTH)));
-        return Optional.of(new Token(Spelling.normalize(word), start, at, isUnspaced));
+        return Optional.of(new Token(normalize(word), start, at, isUnspaced));
     }
 
     /** Returns the index, or the one before it if it would split a surrogate pair. */
     static int boundary(String text, int index) {
         return index > 0 && index < text.length() && Character.isLowSurrogate(text.charAt(index)) ? index - 1 : index;
+    }
+
+    /** Beyond ASCII, normalizing would take most of the time of a search, and a text repeats its words. */
+    private String normalize(String word) {
+        if (spellings.size() == MAX_CACHED) {
+            spellings.clear();
+        }
+        return spellings.computeIfAbsent(word, Spelling::normalize);
     }
 
     private void skipWhile(IntPredicate isSkipped) {
@@ -79,7 +93,8 @@ public final class Tokenizer {
     }
 
     private static boolean isUnspaced(int point) {
-        return point >= FIRST_UNSPACED && UNSPACED.contains(UnicodeScript.of(point));
+        return point >= FIRST_UNSPACED
+                && (UNSPACED.contains(UnicodeScript.of(point)) || LONG_VOWELS.indexOf(point) >= 0);
     }
 
     /** Whether a character belongs to the one before it (after UAX #29 §3). */
