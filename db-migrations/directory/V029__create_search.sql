@@ -90,12 +90,13 @@ COMMENT ON COLUMN directory.text_queue.due_at IS 'Time of the change or of the n
 
 -- Texts and words go to TOAST where they can, so that a search for a common word reads few pages.
 CREATE TABLE directory.text_file (
-    entry bigint  NOT NULL,
-    space integer NOT NULL,
-    bytes integer NOT NULL,
-    tag   text    NOT NULL,
-    words tsvector,
-    text  text    CHECK ((text IS NULL) = (words IS NULL)),
+    entry  bigint  NOT NULL,
+    space  integer NOT NULL,
+    bytes  integer NOT NULL,
+    tag    text    NOT NULL,
+    format text    NOT NULL,
+    words  tsvector,
+    text   text    CHECK ((text IS NULL) = (words IS NULL)),
     PRIMARY KEY (space, entry)
 ) WITH (toast_tuple_target = 256, autovacuum_vacuum_scale_factor = 0.05);
 
@@ -109,5 +110,6 @@ COMMENT ON COLUMN directory.text_file.entry IS 'Number of the file''s entry';
 COMMENT ON COLUMN directory.text_file.space IS 'Space that contains the file';
 COMMENT ON COLUMN directory.text_file.bytes IS 'Estimated size of the row and its index entries';
 COMMENT ON COLUMN directory.text_file.tag IS 'ETag of the version that was parsed';
+COMMENT ON COLUMN directory.text_file.format IS 'PDF, HTML, OFFICE or PLAIN: how it was parsed, which its name decides';
 COMMENT ON COLUMN directory.text_file.words IS 'The words of the text, normalized like search_name.name';
 COMMENT ON COLUMN directory.text_file.text IS 'The text, for passages; null: the file is damaged or has no text';

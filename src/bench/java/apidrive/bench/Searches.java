@@ -50,8 +50,8 @@ record Searches(Testbed testbed) implements Section {
             INSERT INTO directory.text_space (space, queued_up_to)
             SELECT space, NULL FROM directory.searchable_space""";
     private static final String INSERT_TEXT = """
-            INSERT INTO directory.text_file (space, entry, bytes, tag, text, words)
-            SELECT space, entry, 0, encode(sha256(int8send(entry)), 'hex'), ?, ?::tsvector
+            INSERT INTO directory.text_file (space, entry, bytes, tag, format, text, words)
+            SELECT space, entry, 0, encode(sha256(int8send(entry)), 'hex'), 'PLAIN', ?, ?::tsvector
               FROM directory.entry WHERE entry = ?""";
 
     @Override

@@ -87,7 +87,7 @@ public final class TextIndexJob implements Job {
         if (item.isIndexed()) {
             return new Result(item, Outcome.UNCHANGED);
         }
-        if (item.version().filter(TextIndexJob::isDocument).isEmpty()) {
+        if (item.format().isEmpty()) {
             return new Result(item, Outcome.NO_DOCUMENT);
         }
         return hasRoom ? parse(space, item) : new Result(item, Outcome.POSTPONED);
@@ -104,10 +104,6 @@ public final class TextIndexJob implements Job {
             LOG.info("indexing postponed space={} entry={} reason={}", space, item.entry(), e.toString());
             return new Result(item, Outcome.POSTPONED);
         }
-    }
-
-    private static boolean isDocument(FileVersion version) {
-        return version.object().size() > 0 && Texts.isLikely(name(version), version.object().label().plainType());
     }
 
     private static String name(FileVersion version) {

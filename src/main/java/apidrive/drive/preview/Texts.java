@@ -21,11 +21,6 @@ public final class Texts {
         this.failures = failures;
     }
 
-    /** Whether a file is likely to have text, judging by its name and type. */
-    public static boolean isLikely(String name, String mediaType) {
-        return TextFormat.of(name, mediaType).isPresent();
-    }
-
     /**
      * Returns the text of a file; opening it has checked rights and the block list. A file of unknown format is read
      * as plain text. Unchecked exceptions are temporary failures: BUSY, and what a retrieval throws.

@@ -122,6 +122,21 @@ class ContentSearchTest {
     }
 
     @Test
+    void a_new_extension_changes_how_a_file_is_indexed() {
+        Stream.of("page.txt", "data.txt").forEach(path ->
+                ada.write(path, "<article>greeting</article>", "Content-Type", "application/octet-stream"));
+        awaitIndex(ada);
+        assertThat(ada.find("article")).hasSize(2);
+
+        ada.client().ok("POST", ada.url("page.txt") + "?move=page.html");
+        ada.client().ok("POST", ada.url("data.txt") + "?move=data.bin");
+        awaitIndex(ada);
+
+        assertThat(ada.find("article")).isEmpty();
+        assertThat(ada.find("greeting")).containsExactly("page.html");
+    }
+
+    @Test
     void a_space_that_opts_out_loses_its_index() {
         String settings = "/api/drive/account/spaces/" + ada.name();
         ada.write("a.txt", "diary");

@@ -20,8 +20,8 @@ public final class TextIndex {
     private static final String DELETE =
             "DELETE FROM directory.text_file WHERE space = ? AND entry = ? RETURNING bytes";
     private static final String INSERT = """
-            INSERT INTO directory.text_file (space, entry, bytes, tag, text, words)
-            VALUES (?, ?, ?, ?, ?, ?::tsvector)""";
+            INSERT INTO directory.text_file (space, entry, bytes, tag, format, text, words)
+            VALUES (?, ?, ?, ?, ?, ?, ?::tsvector)""";
     private static final String COUNT_BYTES = "UPDATE directory.text_space SET bytes = bytes + ? WHERE space = ?";
     private static final String STATUS = """
             SELECT to_regclass('directory.search_name_by_trigram') IS NOT NULL,
@@ -107,8 +107,8 @@ public final class TextIndex {
         long freed = Sql.first(connection, DELETE, row -> row.getLong(1), space, item.entry()).orElse(0L);
         if (result.outcome() == Outcome.PARSED) {
             Sql.run(connection, INSERT, space, item.entry(), result.bytes(),
-                    item.version().orElseThrow().object().tag(), result.text().orElse(null),
-                    result.words().orElse(null));
+                    item.version().orElseThrow().object().tag(), item.format().orElseThrow().name(),
+                    result.text().orElse(null), result.words().orElse(null));
         }
         return result.bytes() - freed;
     }

@@ -13,6 +13,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
+import apidrive.parser.text.TextFormat;
 
 /**
  * The entries that wait for the text index. Spaces take turns, and in each the latest change comes first. An instance
@@ -37,12 +38,13 @@ public final class TextQueue {
              WHERE has_text AND (SELECT true FROM directory.text_queue WHERE space = waiting.space AND %s LIMIT 1)
              ORDER BY space <= ?, space LIMIT 1""".formatted(IS_DUE);
     private static final String ITEMS = """
-            SELECT queued.entry, due_at, key,
-                   (SELECT tag FROM directory.text_file
-                     WHERE space = queued.space AND entry = queued.entry AND text IS NOT NULL), current.*
+            SELECT queued.entry, due_at, key, indexed_tag, indexed_format, current.*
               FROM (SELECT * FROM directory.text_queue WHERE space = ? AND %s ORDER BY due_at DESC LIMIT ?) AS queued
               LEFT JOIN LATERAL (SELECT * FROM directory.entry
                                   WHERE space = queued.space AND entry = queued.entry LIMIT 1) AS page ON true
+              LEFT JOIN LATERAL (SELECT tag, format FROM directory.text_file
+                                  WHERE space = queued.space AND entry = queued.entry AND text IS NOT NULL
+                                  LIMIT 1) AS indexed (indexed_tag, indexed_format) ON true
               %s
              ORDER BY due_at DESC, size NULLS FIRST""".formatted(IS_DUE, FileRows.joinCurrent(FileRows.COLUMNS));
     /** An entry that has changed again has another time, and stays. */
@@ -58,9 +60,11 @@ public final class TextQueue {
      * An entry in the queue.
      *
      * @param version   its current version; empty for a folder, and for a deleted file
-     * @param isIndexed whether the index has the text of that version already, as after a move
+     * @param format    empty unless that version is likely to have text
+     * @param isIndexed whether the index has the text of that version in that format already, as after a move
      */
-    public record Item(long entry, Instant dueAt, Optional<FileVersion> version, boolean isIndexed) {
+    public record Item(long entry, Instant dueAt, Optional<FileVersion> version, Optional<TextFormat> format,
+            boolean isIndexed) {
     }
 
     /** Entries of one space. {@code room} is the bytes that its index may still grow by; it can be negative. */
@@ -112,8 +116,10 @@ public final class TextQueue {
     private static Item item(ResultSet row) throws SQLException {
         Optional<FileVersion> version = row.getObject("file_version") == null ? Optional.empty()
                 : Optional.of(FileRows.version(row, row.getString(3)));
-        String indexedTag = row.getString(4);
-        return new Item(row.getLong(1), Instants.instant(row, 2), version,
-                version.filter(current -> current.object().tag().equals(indexedTag)).isPresent());
+        Optional<TextFormat> format = version.map(FileVersion::object).filter(file -> file.size() > 0)
+                .flatMap(file -> TextFormat.of(file.label().fileName().orElse(""), file.label().plainType()));
+        boolean isIndexed = format.isPresent() && format.get().name().equals(row.getString("indexed_format"))
+                && version.orElseThrow().object().tag().equals(row.getString("indexed_tag"));
+        return new Item(row.getLong(1), Instants.instant(row, 2), version, format, isIndexed);
     }
 }
