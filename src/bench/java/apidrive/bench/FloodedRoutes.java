@@ -44,6 +44,7 @@ final class FloodedRoutes {
                 + Base64.getEncoder().encodeToString((":" + SpaceClient.PASSWORD).getBytes(UTF_8)))));
         all.put("new link", number -> List.of(newLink()));
         all.put("search", number -> List.of(owner.search("file")));
+        all.put("search in the documentation", number -> get("/docs/search.html?q=t+s+f+o+c+n+e+r"));
         all.put("thumbnail", number -> List.of(put("pictures/" + number, numbered(picture, number)),
                 get(OWN + "pictures/" + number + "?thumbnail=96").get(0)));
         all.put("zip", number -> get(OWN + "tree/0/?zip"));
