@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The two schemas, each with migrations of its own in {@code db-migrations}. They may be in one database, but no
  * foreign key, statement or transaction touches both.
+ *
+ * <p>Version 1 has one file for each subject, which Flyway numbers 1.01, 1.02 and so on. The version of a schema is
+ * the number before the dot.
  */
 public enum Schema {
     /** The chunks and the state of one node. */
@@ -28,6 +31,8 @@ public enum Schema {
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
     /** Flyway logs too much. Without a strong reference its logger would lose its level. */
     private static final java.util.logging.Logger FLYWAY = java.util.logging.Logger.getLogger("org.flywaydb");
+    /** Makes a target of Flyway include all files of a version; with "?", it need not name an existing file. */
+    private static final String LAST_PART = ".999?";
     private static final String CURRENT_USER = "SELECT current_user";
     /** Checked first, because Flyway would try ten times, a second apart, before it reports a missing privilege. */
     private static final String MAY_MIGRATE =
@@ -53,7 +58,7 @@ public enum Schema {
      * at the same time take turns. Throws {@link IllegalStateException} with a message for the operator if the
      * database is newer than this build or cannot be migrated.
      *
-     * @return the number of the last migration
+     * @return the version of the schema
      */
     public int migrate(DataSource owner, DataSource runner) {
         Flyway flyway = configure(owner).placeholders(Map.of("runner", roleOf(runner))).load();
@@ -81,7 +86,7 @@ public enum Schema {
      */
     public void migrateTo(DataSource owner, int version) {
         try {
-            configure(owner).target(version + "?")  // "?": a later build's version is no error here
+            configure(owner).target(version + LAST_PART)
                     .repeatableSqlMigrationPrefix("none").validateOnMigrate(false).load().migrate();
         } catch (FlywayException e) {
             throw new IllegalStateException(refusal + e.getMessage(), e);

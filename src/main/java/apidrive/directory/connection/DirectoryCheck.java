@@ -36,7 +36,8 @@ import apidrive.directory.sync.DataFingerprint;
 public final class DirectoryCheck {
     private static final String READ = """
             SELECT id, epoch, COALESCE((SELECT number FROM directory.heartbeat WHERE node = ?), 0), encrypted_key,
-                   is_behind, (SELECT max(version::integer) FROM directory.flyway_schema_history WHERE success),
+                   is_behind,
+                   (SELECT floor(max(version::numeric)) FROM directory.flyway_schema_history WHERE success),
                    EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time(),
                    EXISTS (SELECT FROM directory.backup_restore)
               FROM directory.identity""";

@@ -36,7 +36,7 @@ public final class Dump {
     private static final int MAX_VERSION_BYTES = 9;
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
     private static final String VERSION =
-            "SELECT max(version::integer) FROM directory.flyway_schema_history WHERE success";
+            "SELECT floor(max(version::numeric)) FROM directory.flyway_schema_history WHERE success";
     private static final String SUMMARY = """
             SELECT id, epoch, now(), (SELECT count(*) FROM directory.entry WHERE version IS NOT NULL)
               FROM directory.identity""";

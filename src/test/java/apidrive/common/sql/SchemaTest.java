@@ -170,7 +170,7 @@ class SchemaTest {
 
     @Test
     void refuses_a_migration_edited_after_it_ran() {
-        database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '001'");
+        database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '1.01'");
 
         assertThatThrownBy(() -> Schema.NODE.migrate(database.owner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class).hasMessageContaining("checksum");
@@ -194,7 +194,7 @@ class SchemaTest {
         nodes.shutdown();
 
         assertThat(database.number(
-                "SELECT count(*) FROM apidrive.flyway_schema_history WHERE version = '001'")).isOne();
+                "SELECT count(*) FROM apidrive.flyway_schema_history WHERE version = '1.01'")).isOne();
         assertThat(database.number("SELECT count(*) FROM apidrive.node")).isOne();
     }
 

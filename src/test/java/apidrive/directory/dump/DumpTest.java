@@ -121,10 +121,11 @@ class DumpTest {
     @Test
     void loads_the_dump_of_an_earlier_schema_into_an_empty_database() {
         try (TestDatabase old = TestDatabase.empty(); TestDatabase restored = TestDatabase.empty()) {
-            Schema.DIRECTORY.migrateTo(old.owner(), 3);
+            Schema.DIRECTORY.migrateTo(old.owner(), 1);
             old.execute(IDENTITY + ";" + ACCOUNT.formatted("eve"));
             write(old);
-            assertThatThrownBy(() -> new Database(database.owner()).run(dump::load)).hasMessageContaining("version 3");
+            old.execute("UPDATE directory.flyway_schema_history SET version = '2' WHERE version = '1.01'");
+            assertThatThrownBy(() -> new Database(old.owner()).run(dump::load)).hasMessageContaining("version 1");
 
             Schema.DIRECTORY.migrateTo(restored.owner(), dump.schemaVersion());
             new Database(restored.owner()).run(dump::load);

@@ -37,6 +37,7 @@ CREATE TABLE directory.dead_properties (
     space      integer NOT NULL,
     entry      bigint  NOT NULL,
     properties jsonb   NOT NULL,
+    owner      text COLLATE "C",
     PRIMARY KEY (space, entry),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
@@ -45,6 +46,8 @@ COMMENT ON TABLE directory.dead_properties IS 'One row per file or folder on whi
 COMMENT ON COLUMN directory.dead_properties.space IS 'Space that contains the entry';
 COMMENT ON COLUMN directory.dead_properties.entry IS 'Number of the entry';
 COMMENT ON COLUMN directory.dead_properties.properties IS 'The XML element of each property, by {namespace}name';
+COMMENT ON COLUMN directory.dead_properties.owner IS
+    'The row counts against this account ID, address CIDR, or the operator; null: against its space only';
 
 -- No foreign key leads to `entry`: an entry keeps its number when it moves to another space, but not its row.
 CREATE TABLE directory.favourite (

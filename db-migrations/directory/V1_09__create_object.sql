@@ -5,7 +5,8 @@ CREATE TABLE directory.object_pin (
     uploader  text        NOT NULL,
     stored_at timestamptz NOT NULL,
     ends_at   timestamptz,
-    encrypted boolean     NOT NULL DEFAULT false
+    encrypted boolean     NOT NULL DEFAULT false,
+    owner     text COLLATE "C"
 );
 
 -- Finds the pins of an object that a client deletes.
@@ -24,31 +25,34 @@ COMMENT ON COLUMN directory.object_pin.stored_at IS 'When the object was stored'
 COMMENT ON COLUMN directory.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';
 COMMENT ON COLUMN directory.object_pin.encrypted IS 'Whether the object is the ciphertext of a private upload';
+COMMENT ON COLUMN directory.object_pin.owner IS
+    'The row counts against this account ID, address CIDR, or the operator; null: against its space only';
 
 -- A request that writes to an upload claims it by setting the column writer: a row lock would hold a database
 -- connection for as long as the client sends.
 CREATE TABLE directory.upload (
-    id           bytea       NOT NULL PRIMARY KEY CHECK (octet_length(id) = 32),
-    length       bigint      CHECK (length >= received),
-    received     bigint      NOT NULL DEFAULT 0,
-    discarded    bigint      NOT NULL DEFAULT 0,
-    metadata     text        NOT NULL,
-    media_type   text        NOT NULL,
-    file_name    text,
-    copies       smallint    NOT NULL CHECK (copies BETWEEN 1 AND 8),
-    ack          smallint    NOT NULL CHECK (ack BETWEEN 1 AND 8),
-    tree         bytea       NOT NULL,
-    tail         bytea       NOT NULL CHECK (octet_length(tail) < 65536),
-    root         uuid,
-    key_hash     bytea       CHECK (octet_length(key_hash) = 32),
-    sha256       bytea       CHECK (octet_length(sha256) = 32),
-    md5          bytea       CHECK (octet_length(md5) = 16),
-    pin          uuid,
-    uploader     text        NOT NULL,
-    is_local     boolean     NOT NULL DEFAULT false,
-    writer       uuid,
-    created_at   timestamptz NOT NULL,
-    expires_at   timestamptz NOT NULL
+    id         bytea       NOT NULL PRIMARY KEY CHECK (octet_length(id) = 32),
+    length     bigint      CHECK (length >= received),
+    received   bigint      NOT NULL DEFAULT 0,
+    discarded  bigint      NOT NULL DEFAULT 0,
+    metadata   text        NOT NULL,
+    media_type text        NOT NULL,
+    file_name  text,
+    copies     smallint    NOT NULL CHECK (copies BETWEEN 1 AND 8),
+    ack        smallint    NOT NULL CHECK (ack BETWEEN 1 AND 8),
+    tree       bytea       NOT NULL,
+    tail       bytea       NOT NULL CHECK (octet_length(tail) < 65536),
+    root       uuid,
+    key_hash   bytea       CHECK (octet_length(key_hash) = 32),
+    sha256     bytea       CHECK (octet_length(sha256) = 32),
+    md5        bytea       CHECK (octet_length(md5) = 16),
+    pin        uuid,
+    uploader   text        NOT NULL,
+    is_local   boolean     NOT NULL DEFAULT false,
+    writer     uuid,
+    created_at timestamptz NOT NULL,
+    expires_at timestamptz NOT NULL,
+    owner      text COLLATE "C"
 );
 
 -- Finds the uploads that have expired.
@@ -83,3 +87,5 @@ COMMENT ON COLUMN directory.upload.is_local IS 'Whether the client came from loo
 COMMENT ON COLUMN directory.upload.writer IS 'Random id of the request that writes to the upload; null: none';
 COMMENT ON COLUMN directory.upload.created_at IS 'When the upload was created';
 COMMENT ON COLUMN directory.upload.expires_at IS 'When the upload is deleted; postponed whenever more bytes arrive';
+COMMENT ON COLUMN directory.upload.owner IS
+    'The row counts against this account ID, address CIDR, or the operator; null: against its space only';

@@ -90,7 +90,8 @@ COMMENT ON TABLE apidrive.known_directory IS 'At most one row: the directory of 
 COMMENT ON COLUMN apidrive.known_directory.only_one IS 'Always true, so that the table has at most one row';
 COMMENT ON COLUMN apidrive.known_directory.id IS 'Id of the directory';
 COMMENT ON COLUMN apidrive.known_directory.epoch IS 'Highest epoch that this node has seen';
-COMMENT ON COLUMN apidrive.known_directory.heartbeat IS 'Last heartbeat of this node that the directory confirmed in that epoch';
+COMMENT ON COLUMN apidrive.known_directory.heartbeat IS
+    'Last heartbeat of this node that the directory confirmed in that epoch';
 
 CREATE TABLE apidrive.admin_session (
     id      uuid        NOT NULL PRIMARY KEY,

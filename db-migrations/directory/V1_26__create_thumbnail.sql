@@ -22,4 +22,5 @@ COMMENT ON COLUMN directory.thumbnail.kind IS
 COMMENT ON COLUMN directory.thumbnail.stored_at IS 'When the row was written; the oldest rows are deleted first';
 COMMENT ON COLUMN directory.thumbnail.picture IS
     'JPEG or PNG. For a private content: a salt, and the picture encrypted with a key derived from salt and aes_key';
-COMMENT ON COLUMN directory.thumbnail.failure IS 'Why the content has no thumbnail or text, as a sentence for a person';
+COMMENT ON COLUMN directory.thumbnail.failure IS
+    'Why the content has no thumbnail or text, as a sentence for a person';

@@ -1,18 +1,20 @@
--- Accounts and groups, their credentials and sessions, failed sign-ins, and the audit log.
+-- Accounts and groups, with their OAuth applications and credentials.
 
 CREATE TABLE directory.account (
-    account          uuid             NOT NULL PRIMARY KEY DEFAULT gen_random_uuid(),
-    name             text COLLATE "C" NOT NULL UNIQUE CHECK (name ~ '^[a-z0-9][a-z0-9._-]{0,63}$'),
-    display_name     text             NOT NULL CHECK (length(display_name) BETWEEN 1 AND 64),
-    email            text             CHECK (length(email) <= 254),
-    is_group         boolean          NOT NULL,
-    is_administrator boolean          NOT NULL,
-    is_disabled      boolean          NOT NULL DEFAULT false,
-    is_paused        boolean          NOT NULL DEFAULT false,
-    created_at       timestamptz      NOT NULL DEFAULT now(),
-    reset_at         timestamptz,
-    sponsors         text[]           NOT NULL DEFAULT '{}',
-    formerly_managed uuid[]           NOT NULL DEFAULT '{}',
+    account                 uuid             NOT NULL PRIMARY KEY DEFAULT gen_random_uuid(),
+    name                    text COLLATE "C" NOT NULL UNIQUE CHECK (name ~ '^[a-z0-9][a-z0-9._-]{0,63}$'),
+    display_name            text             NOT NULL CHECK (length(display_name) BETWEEN 1 AND 64),
+    email                   text             CHECK (length(email) <= 254),
+    is_group                boolean          NOT NULL,
+    is_administrator        boolean          NOT NULL,
+    is_disabled             boolean          NOT NULL DEFAULT false,
+    is_paused               boolean          NOT NULL DEFAULT false,
+    created_at              timestamptz      NOT NULL DEFAULT now(),
+    reset_at                timestamptz,
+    sponsors                text[]           NOT NULL DEFAULT '{}',
+    formerly_managed        uuid[]           NOT NULL DEFAULT '{}',
+    is_disabled_by_provider boolean          NOT NULL DEFAULT false,
+    provider_email          text,
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
 );
 
@@ -28,7 +30,8 @@ COMMENT ON COLUMN directory.account.display_name IS 'Name that other people see'
 COMMENT ON COLUMN directory.account.email IS 'Address for signing in and for reset links, in lower case; not verified';
 COMMENT ON COLUMN directory.account.is_group IS 'Whether this is a group, which has members and cannot sign in';
 COMMENT ON COLUMN directory.account.is_administrator IS 'Whether the account may do everything';
-COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links in its own space are refused';
+COMMENT ON COLUMN directory.account.is_disabled IS
+    'Whether its credentials and the links in its own space are refused';
 COMMENT ON COLUMN directory.account.is_paused IS
     'Whether its credentials are refused until it signs in through its identity provider again';
 COMMENT ON COLUMN directory.account.created_at IS 'When the account was created';
@@ -37,6 +40,10 @@ COMMENT ON COLUMN directory.account.sponsors IS
     'Names of the accounts that have appointed this one or could set its password, and of their sponsors';
 COMMENT ON COLUMN directory.account.formerly_managed IS
     'Groups in which the account has lost the role of manager since its last reset';
+COMMENT ON COLUMN directory.account.is_disabled_by_provider IS
+    'Whether a job has disabled it because the person has left, and may enable it again';
+COMMENT ON COLUMN directory.account.provider_email IS
+    'The address, if an identity provider has set it; no reset link is mailed there';
 
 CREATE TABLE directory.membership (
     member   uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,
@@ -140,109 +147,3 @@ COMMENT ON COLUMN directory.credential.folder_entry IS
     'Entry of that folder; the credential works only while this entry has this path';
 COMMENT ON COLUMN directory.credential.is_device IS
     'Whether a sync app has this app password; until the app fetches it, the hash is that of a single-use code';
-
-CREATE TABLE directory.session (
-    id         uuid        NOT NULL PRIMARY KEY,
-    hash       text        NOT NULL,
-    old_hash   text,
-    kind       text        NOT NULL CHECK (kind IN ('browser', 'program', 'key')),
-    account    uuid        REFERENCES directory.account ON DELETE CASCADE,
-    credential uuid        REFERENCES directory.credential ON DELETE CASCADE,
-    creator    uuid        REFERENCES directory.account ON DELETE SET NULL,
-    name       text        NOT NULL,
-    client     cidr        NOT NULL,
-    user_agent text        NOT NULL,
-    created_at timestamptz NOT NULL DEFAULT now(),
-    used_at    timestamptz NOT NULL DEFAULT now(),
-    max_idle   interval    NOT NULL,
-    ends_at    timestamptz NOT NULL
-);
-
--- Find the sessions of an account, and those to delete when their credential is deleted.
-CREATE INDEX session_by_account ON directory.session (account);
-CREATE INDEX session_by_credential ON directory.session (credential);
-CREATE INDEX session_by_creator ON directory.session (creator) WHERE creator IS NOT NULL;
-
-COMMENT ON TABLE directory.session IS 'One row per browser or program that is signed in';
-COMMENT ON COLUMN directory.session.id IS 'Random id; the first part of the cookie or refresh token';
-COMMENT ON COLUMN directory.session.hash IS 'SHA-256 of the secret in the cookie, or in the newest refresh token';
-COMMENT ON COLUMN directory.session.old_hash IS 'SHA-256 of the previous refresh token, whose reuse ends the session';
-COMMENT ON COLUMN directory.session.kind IS
-    'A browser has a cookie, a program has a refresh token; a key is sent as a cookie or as a token';
-COMMENT ON COLUMN directory.session.account IS
-    'Account that signed in; null: an administrator with a token or link of this node';
-COMMENT ON COLUMN directory.session.credential IS 'Password or token that was used to sign in; null: a link';
-COMMENT ON COLUMN directory.session.creator IS
-    'Account that created the token or link which opened this session without an account; its reset ends the session';
-COMMENT ON COLUMN directory.session.name IS 'Name of the account, token or link';
-COMMENT ON COLUMN directory.session.client IS 'Address from which the client signed in; for IPv6 its /64 network';
-COMMENT ON COLUMN directory.session.user_agent IS 'The client''s User-Agent header';
-COMMENT ON COLUMN directory.session.created_at IS 'When the client signed in';
-COMMENT ON COLUMN directory.session.used_at IS 'Last request, to the minute';
-COMMENT ON COLUMN directory.session.max_idle IS 'The session ends after this time without a request';
-COMMENT ON COLUMN directory.session.ends_at IS 'When the session ends at the latest';
-
-CREATE TABLE directory.sign_in_failure (
-    counter   bytea       NOT NULL PRIMARY KEY,
-    failures  integer     NOT NULL,
-    failed_at timestamptz NOT NULL
-);
-
-COMMENT ON TABLE directory.sign_in_failure IS
-    'Counters of wrong passwords and tokens; too many cause a lock-out. Delete the rows to end it';
-COMMENT ON COLUMN directory.sign_in_failure.counter IS
-    'SHA-256 of what is counted: an address, a target (account or link), or both together';
-COMMENT ON COLUMN directory.sign_in_failure.failures IS 'Failed attempts within 15 minutes';
-COMMENT ON COLUMN directory.sign_in_failure.failed_at IS 'When the first of them failed, or the lock-out began';
-
-CREATE TABLE directory.audit (
-    number  bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    at      timestamptz NOT NULL DEFAULT now(),
-    actor   text        NOT NULL,
-    client  cidr,
-    action  text        NOT NULL,
-    subject text        NOT NULL,
-    outcome text        NOT NULL,
-    server  text
-);
-
--- Counts the recent rows of an actor.
-CREATE INDEX audit_by_actor ON directory.audit (actor, at);
-
-COMMENT ON TABLE directory.audit IS
-    'One row per sign-in, change of an account, or action of an administrator; append-only, and kept for a year';
-COMMENT ON COLUMN directory.audit.number IS 'Position in the order of the actions';
-COMMENT ON COLUMN directory.audit.at IS 'When the action was done';
-COMMENT ON COLUMN directory.audit.actor IS 'Name of the account or token';
-COMMENT ON COLUMN directory.audit.client IS 'Address of the client; for IPv6 its /64 network; null: the command line';
-COMMENT ON COLUMN directory.audit.action IS 'What was done';
-COMMENT ON COLUMN directory.audit.subject IS 'What it was done to';
-COMMENT ON COLUMN directory.audit.outcome IS 'Result of the action';
-COMMENT ON COLUMN directory.audit.server IS 'URL of the server that did it; null for a change of the directory alone';
-
--- The role of the node has no privilege to change audit rows; the triggers stop the owner of the table as well.
-CREATE FUNCTION directory.refuse_change() RETURNS trigger
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
-BEGIN
-    RAISE EXCEPTION 'the audit table is append-only' USING ERRCODE = 'insufficient_privilege';
-END
-$$;
-
-CREATE TRIGGER audit_is_append_only BEFORE UPDATE OR TRUNCATE ON directory.audit
-    FOR EACH STATEMENT EXECUTE FUNCTION directory.refuse_change();
-
-CREATE TRIGGER audit_is_kept_for_a_year BEFORE DELETE ON directory.audit
-    FOR EACH ROW WHEN (OLD.at >= now() - interval '1 year') EXECUTE FUNCTION directory.refuse_change();
-
--- The function takes no argument, so a node cannot choose which rows go. The row of the first link stays: without
--- it, a node would write another link into its log.
-CREATE FUNCTION directory.delete_old_audit_rows() RETURNS void
-LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
-    DELETE FROM directory.audit
-     WHERE at < now() - interval '1 year' AND (actor, action) <> ('first start', 'create-link')
-       AND number IN (SELECT number FROM directory.audit ORDER BY number LIMIT 100000)
-$$;
-
-REVOKE ALL ON FUNCTION directory.delete_old_audit_rows() FROM PUBLIC;
-
-COMMENT ON FUNCTION directory.delete_old_audit_rows() IS 'Deletes up to 100,000 audit rows that are older than a year';

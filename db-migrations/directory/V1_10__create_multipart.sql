@@ -19,6 +19,9 @@ CREATE TABLE directory.multipart_upload (
     checksum           jsonb,
     credential         uuid,
     acl                text             NOT NULL DEFAULT 'private',
+    lock_mode          text,
+    retain_until       timestamptz,
+    legal_hold         boolean,
     CHECK (num_nulls(entity_tag, version_id, checksum) IN (0, 3)),
     PRIMARY KEY (space, upload)
 );
@@ -53,6 +56,9 @@ COMMENT ON COLUMN directory.multipart_upload.version_id IS
     'S3 version id of the object; null: the upload is unfinished';
 COMMENT ON COLUMN directory.multipart_upload.checksum IS
     'Checksum of the object by its algorithm; null: the upload is unfinished';
+COMMENT ON COLUMN directory.multipart_upload.lock_mode IS 'lock_mode that the client asked for; null: the default';
+COMMENT ON COLUMN directory.multipart_upload.retain_until IS 'retain_until that the client asked for';
+COMMENT ON COLUMN directory.multipart_upload.legal_hold IS 'legal_hold that the client asked for; null: none';
 
 -- Deletions do not cascade, so no part can disappear without the release of its pin.
 CREATE TABLE directory.part (

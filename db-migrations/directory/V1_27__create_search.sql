@@ -12,7 +12,8 @@ COMMENT ON VIEW directory.searchable_space IS 'One row per space in which a sear
 COMMENT ON COLUMN directory.searchable_space.space IS 'Number of the space';
 COMMENT ON COLUMN directory.searchable_space.name IS 'Name of the space';
 COMMENT ON COLUMN directory.searchable_space.account IS 'Account or group that owns the space; null: a public space';
-COMMENT ON COLUMN directory.searchable_space.has_text IS 'Whether both the drive and the space allow search in contents';
+COMMENT ON COLUMN directory.searchable_space.has_text IS
+    'Whether both the drive and the space allow search in contents';
 COMMENT ON COLUMN directory.searchable_space.text_limit IS 'Limit for text_space.bytes';
 
 -- It has all that a search filters by, so that a scan needs no join.
@@ -37,7 +38,8 @@ COMMENT ON COLUMN directory.search_name.space IS 'Space that contains the entry'
 COMMENT ON COLUMN directory.search_name.name IS 'The name in lower case, without accents, in one Unicode form';
 COMMENT ON COLUMN directory.search_name.words IS 'The words of that name, each between blanks; for ranking';
 COMMENT ON COLUMN directory.search_name.type IS 'folder, document, picture and so on; null: none of these';
-COMMENT ON COLUMN directory.search_name.modified_by IS 'Account that wrote the current version; null: none, or a folder';
+COMMENT ON COLUMN directory.search_name.modified_by IS
+    'Account that wrote the current version; null: none, or a folder';
 COMMENT ON COLUMN directory.search_name.size IS 'Bytes of the current version; null: a folder';
 
 -- Queries are the same with and without this index. The extension is trusted, so the owner of a database may create it.
@@ -84,7 +86,8 @@ CREATE INDEX text_queue_by_time ON directory.text_queue (space, due_at) WHERE at
 
 COMMENT ON TABLE directory.text_queue IS 'One row per entry whose row of text_file may be missing or out of date';
 COMMENT ON COLUMN directory.text_queue.space IS 'Space that contains the entry, or has contained it';
-COMMENT ON COLUMN directory.text_queue.attempts IS 'How often the file was postponed, for example while its store was down';
+COMMENT ON COLUMN directory.text_queue.attempts IS
+    'How often the file was postponed, for example while its store was down';
 COMMENT ON COLUMN directory.text_queue.entry IS 'Number of the entry, which may have been deleted';
 COMMENT ON COLUMN directory.text_queue.due_at IS 'Time of the change or of the next attempt; 1970 for an older file';
 
@@ -110,6 +113,7 @@ COMMENT ON COLUMN directory.text_file.entry IS 'Number of the file''s entry';
 COMMENT ON COLUMN directory.text_file.space IS 'Space that contains the file';
 COMMENT ON COLUMN directory.text_file.bytes IS 'Estimated size of the row and its index entries';
 COMMENT ON COLUMN directory.text_file.tag IS 'ETag of the version that was parsed';
-COMMENT ON COLUMN directory.text_file.format IS 'PDF, HTML, OFFICE or PLAIN: how it was parsed, which its name decides';
+COMMENT ON COLUMN directory.text_file.format IS
+    'PDF, HTML, OFFICE or PLAIN: how it was parsed, which its name decides';
 COMMENT ON COLUMN directory.text_file.words IS 'The words of the text, normalized like search_name.name';
 COMMENT ON COLUMN directory.text_file.text IS 'The text, for passages; null: the file is damaged or has no text';

@@ -74,7 +74,8 @@ CREATE VIEW apidrive_view.audit AS
 SELECT number, at, actor, client, action, subject, outcome, server FROM directory.audit;
 
 COMMENT ON VIEW apidrive_view.audit IS 'One row per sign-in, change of an account, or action of an administrator';
-COMMENT ON COLUMN apidrive_view.audit.server IS 'URL of the server that did it; null for a change of the directory alone';
+COMMENT ON COLUMN apidrive_view.audit.server IS
+    'URL of the server that did it; null for a change of the directory alone';
 COMMENT ON COLUMN apidrive_view.audit.number IS 'Position in the order of the actions';
 COMMENT ON COLUMN apidrive_view.audit.at IS 'When the action was done';
 COMMENT ON COLUMN apidrive_view.audit.actor IS 'Name of the account or token';
@@ -92,7 +93,8 @@ SELECT store AS id, store.name::text, kind, space.name::text AS space, zone, is_
        LATERAL (SELECT count(*) AS pieces, COALESCE(sum(size), 0) AS bytes
                   FROM directory.piece WHERE piece.store = store.store) AS sums;
 
-COMMENT ON VIEW apidrive_view.stores IS 'One row per place for pieces: a server, desktop member, bucket or cloud account';
+COMMENT ON VIEW apidrive_view.stores IS
+    'One row per place for pieces: a server, desktop member, bucket or cloud account';
 COMMENT ON COLUMN apidrive_view.stores.id IS 'Id of the store';
 COMMENT ON COLUMN apidrive_view.stores.name IS 'Name that its owner chose; for a server, the URL';
 COMMENT ON COLUMN apidrive_view.stores.kind IS 'Protocol or provider';
@@ -100,7 +102,8 @@ COMMENT ON COLUMN apidrive_view.stores.space IS 'Name of the space that may use 
 COMMENT ON COLUMN apidrive_view.stores.zone IS 'Stores with the same zone may fail together; empty: a zone of its own';
 COMMENT ON COLUMN apidrive_view.stores.is_draining IS 'Whether the store is being removed';
 COMMENT ON COLUMN apidrive_view.stores.capacity IS 'Capacity in bytes, as the store last reported it; null: unknown';
-COMMENT ON COLUMN apidrive_view.stores.used IS 'Bytes in use, as the store last reported them; includes data of others';
+COMMENT ON COLUMN apidrive_view.stores.used IS
+    'Bytes in use, as the store last reported them; includes data of others';
 COMMENT ON COLUMN apidrive_view.stores.pieces IS 'Number of pieces in the store';
 COMMENT ON COLUMN apidrive_view.stores.bytes IS 'Bytes of these pieces';
 COMMENT ON COLUMN apidrive_view.stores.failing_since IS 'Time of the first failed health check; null: the last passed';
@@ -126,10 +129,12 @@ SELECT *
          GROUP BY lacking.space, space.name, content, piece_set, stripe, location, data_pieces, parity_pieces) AS stripes
  WHERE available < wanted;
 
-COMMENT ON VIEW apidrive_view.incomplete_stripes IS 'One row per stripe with a damaged piece, or one in a failing store';
+COMMENT ON VIEW apidrive_view.incomplete_stripes IS
+    'One row per stripe with a damaged piece, or one in a failing store';
 COMMENT ON COLUMN apidrive_view.incomplete_stripes.space IS 'Name of the space';
 COMMENT ON COLUMN apidrive_view.incomplete_stripes.content IS 'Content that the stripe belongs to';
-COMMENT ON COLUMN apidrive_view.incomplete_stripes.piece_set IS 'Id of the coding of the content, or of one of its parts';
+COMMENT ON COLUMN apidrive_view.incomplete_stripes.piece_set IS
+    'Id of the coding of the content, or of one of its parts';
 COMMENT ON COLUMN apidrive_view.incomplete_stripes.stripe IS 'Number of the stripe, from 0';
 COMMENT ON COLUMN apidrive_view.incomplete_stripes.needed IS 'Pieces that are needed to read the stripe';
 COMMENT ON COLUMN apidrive_view.incomplete_stripes.available IS 'Good pieces in stores that work';

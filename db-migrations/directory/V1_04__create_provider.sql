@@ -99,16 +99,6 @@ COMMENT ON COLUMN directory.provider_group.kind IS 'The provider';
 COMMENT ON COLUMN directory.provider_group.name IS 'Name or id of the group at the provider';
 COMMENT ON COLUMN directory.provider_group.group_id IS 'Group that its members join; null: none, and none is created';
 
-ALTER TABLE directory.session ADD COLUMN provider text REFERENCES directory.provider ON DELETE CASCADE;
-
-COMMENT ON COLUMN directory.session.provider IS 'Identity provider through which the account signed in; null: none';
-
-ALTER TABLE directory.origin
-    ADD COLUMN provider uuid GENERATED ALWAYS AS (CASE WHEN kind = 'provider' THEN target END) STORED
-        REFERENCES directory.provider (id) ON DELETE CASCADE;
-
-COMMENT ON COLUMN directory.origin.provider IS 'The target, if it is an identity provider';
-
 CREATE TABLE directory.ldap_run (
     kind    text        NOT NULL PRIMARY KEY REFERENCES directory.provider ON DELETE CASCADE CHECK (kind = 'ldap'),
     at      timestamptz NOT NULL,
@@ -123,16 +113,6 @@ COMMENT ON COLUMN directory.ldap_run.at IS 'When the run ended';
 COMMENT ON COLUMN directory.ldap_run.people IS 'Enabled people that the server listed';
 COMMENT ON COLUMN directory.ldap_run.groups IS 'Groups that the server listed';
 COMMENT ON COLUMN directory.ldap_run.problem IS 'Why the run disabled no account; null: there was no problem';
-
-ALTER TABLE directory.account ADD COLUMN is_disabled_by_provider boolean NOT NULL DEFAULT false;
-
-COMMENT ON COLUMN directory.account.is_disabled_by_provider IS
-    'Whether a job has disabled it because the person has left, and may enable it again';
-
-ALTER TABLE directory.account ADD COLUMN provider_email text;
-
-COMMENT ON COLUMN directory.account.provider_email IS
-    'The address, if an identity provider has set it; no reset link is mailed there';
 
 CREATE TABLE directory.exposure (
     account    uuid        NOT NULL REFERENCES directory.account ON DELETE CASCADE,

@@ -24,8 +24,6 @@ COMMENT ON COLUMN directory.lifecycle.day IS
 COMMENT ON COLUMN directory.lifecycle.after_key IS 'The scan continues after this key; empty: it has not begun';
 COMMENT ON COLUMN directory.lifecycle.waits_until IS 'Earliest time of the next step of the scan';
 
-ALTER TABLE directory.origin ADD FOREIGN KEY (lifecycle) REFERENCES directory.lifecycle (id) ON DELETE CASCADE;
-
 CREATE TABLE directory.lifecycle_rule (
     space           integer     NOT NULL,
     bucket          bigint      NOT NULL,

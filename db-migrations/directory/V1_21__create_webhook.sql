@@ -29,7 +29,8 @@ COMMENT ON COLUMN directory.webhook.path IS 'Path of the folder, which need no l
 COMMENT ON COLUMN directory.webhook.url IS 'URL of the receiver';
 COMMENT ON COLUMN directory.webhook.secret IS
     'Secret that signs the messages, encrypted with the master key (JWE, RFC 7516)';
-COMMENT ON COLUMN directory.webhook.filters IS 'Object whose list Filters has the kinds and names of the files to send';
+COMMENT ON COLUMN directory.webhook.filters IS
+    'Object whose list Filters has the kinds and names of the files to send';
 COMMENT ON COLUMN directory.webhook.created_at IS 'When the webhook was created';
 COMMENT ON COLUMN directory.webhook.is_paused IS 'Whether a person has paused the deliveries';
 COMMENT ON COLUMN directory.webhook.is_suspended IS 'Whether it sends nothing until a person has reviewed it';
@@ -42,8 +43,6 @@ COMMENT ON COLUMN directory.webhook.failures IS 'Failed attempts since the last 
 COMMENT ON COLUMN directory.webhook.retry_at IS 'When the next attempt is due; null: at once';
 COMMENT ON COLUMN directory.webhook.failed_at IS 'When an attempt last failed; null: never';
 COMMENT ON COLUMN directory.webhook.error IS 'Why that attempt failed';
-
-ALTER TABLE directory.origin ADD FOREIGN KEY (webhook) REFERENCES directory.webhook ON DELETE CASCADE;
 
 -- Every change calls this. As a subquery, or with the default cost, it makes PostgreSQL plan each INSERT anew.
 CREATE FUNCTION directory.is_watched(in_space integer, new_path text, old_path text) RETURNS boolean

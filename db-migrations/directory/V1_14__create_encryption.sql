@@ -1,11 +1,5 @@
 -- Spaces whose names and contents clients encrypt. A node only stores the envelopes of the keys; it can open none.
 
-ALTER TABLE directory.space ADD COLUMN key_id bytea
-    CHECK (key_id IS NULL OR octet_length(key_id) = 16 AND account IS NOT NULL);
-
-COMMENT ON COLUMN directory.space.key_id IS
-    'Identifies the key with which clients encrypt names and contents; null: they do not encrypt';
-
 CREATE TABLE directory.account_key (
     account         uuid  NOT NULL PRIMARY KEY REFERENCES directory.account ON DELETE CASCADE,
     public_key      bytea NOT NULL CHECK (octet_length(public_key) = 65),
@@ -16,7 +10,8 @@ CREATE TABLE directory.account_key (
 COMMENT ON TABLE directory.account_key IS 'One row per account that has a key pair for encrypted spaces';
 COMMENT ON COLUMN directory.account_key.account IS 'Account that owns the key pair';
 COMMENT ON COLUMN directory.account_key.public_key IS 'Public key: a point of P-256, uncompressed';
-COMMENT ON COLUMN directory.account_key.by_password IS 'Private key, encrypted by a client with the encryption password';
+COMMENT ON COLUMN directory.account_key.by_password IS
+    'Private key, encrypted by a client with the encryption password';
 COMMENT ON COLUMN directory.account_key.by_recovery_key IS 'Private key, encrypted by a client with the recovery key';
 
 CREATE TABLE directory.space_key (
@@ -31,4 +26,5 @@ COMMENT ON TABLE directory.space_key IS 'One row per encrypted space and account
 COMMENT ON COLUMN directory.space_key.space IS 'Space that the key encrypts';
 COMMENT ON COLUMN directory.space_key.account IS 'Account that can open the envelope';
 COMMENT ON COLUMN directory.space_key.sender IS 'Name of the account that stored the envelope';
-COMMENT ON COLUMN directory.space_key.envelope IS 'Key of the space, encrypted by a client for the account''s key pair';
+COMMENT ON COLUMN directory.space_key.envelope IS
+    'Key of the space, encrypted by a client for the account''s key pair';

@@ -18,17 +18,21 @@ CREATE TABLE directory.origin (
     needs_review    boolean     NOT NULL,
     saved           jsonb       NOT NULL DEFAULT '{}',
     share           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'share' THEN target END) STORED,
-    lifecycle       uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'lifecycle' THEN target END) STORED,
+    lifecycle       uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'lifecycle' THEN target END) STORED
+        REFERENCES directory.lifecycle (id) ON DELETE CASCADE,
     store           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'store' THEN target END) STORED
         REFERENCES directory.store ON DELETE CASCADE,
     application     uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'application' THEN target END) STORED
         REFERENCES directory.application ON DELETE CASCADE,
     token           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'token' THEN target END) STORED
         REFERENCES directory.credential ON DELETE CASCADE,
-    webhook         uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'webhook' THEN target END) STORED,
+    webhook         uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'webhook' THEN target END) STORED
+        REFERENCES directory.webhook ON DELETE CASCADE,
     person          uuid        GENERATED ALWAYS AS (
         CASE WHEN kind IN ('email', 'encryption-key', 'account', 'administrator', 'member', 'role') THEN target END)
         STORED REFERENCES directory.account ON DELETE CASCADE,
+    provider        uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'provider' THEN target END) STORED
+        REFERENCES directory.provider (id) ON DELETE CASCADE,
     FOREIGN KEY (space, share) REFERENCES directory.share (space, id) ON DELETE CASCADE
 );
 
@@ -73,3 +77,4 @@ COMMENT ON COLUMN directory.origin.application IS 'The target, if it is an appli
 COMMENT ON COLUMN directory.origin.token IS 'The target, if it is a token or link that an administrator created';
 COMMENT ON COLUMN directory.origin.webhook IS 'The target, if it is a webhook';
 COMMENT ON COLUMN directory.origin.person IS 'The target, if it is an account';
+COMMENT ON COLUMN directory.origin.provider IS 'The target, if it is an identity provider';

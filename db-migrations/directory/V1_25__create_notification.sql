@@ -19,3 +19,18 @@ COMMENT ON COLUMN directory.notification.sent_at IS 'When the last six e-mails w
 
 -- Finds the files that were added through a link.
 CREATE INDEX change_by_link ON directory.change (actor, logged_at) WHERE actor LIKE 'link %' AND action = 'write';
+
+CREATE TABLE directory.mail_status (
+    only_one  boolean NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    sent_at   timestamptz,
+    failed_at timestamptz,
+    recipient text,
+    failure   text
+);
+
+COMMENT ON TABLE directory.mail_status IS 'At most one row: the last e-mail that any node sent, and the last failure';
+COMMENT ON COLUMN directory.mail_status.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.mail_status.sent_at IS 'When a mail server last accepted an e-mail; null: never';
+COMMENT ON COLUMN directory.mail_status.failed_at IS 'When an e-mail last failed; null: never';
+COMMENT ON COLUMN directory.mail_status.recipient IS 'Address of the e-mail that failed';
+COMMENT ON COLUMN directory.mail_status.failure IS 'Why it failed';

@@ -118,7 +118,7 @@ BEGIN
 END
 $$;
 
--- Each of these tables gets the column owner, an index that finds what an administrator removes, and the triggers.
+-- Each of these tables gets an index that finds what an administrator removes, and the triggers.
 DO $$
 DECLARE
     owned record;
@@ -129,9 +129,6 @@ BEGIN
                                        ('dtfc_name', 'name'), ('dtfc_tombstone', 'sha512')) AS tables (name, weighed)
     LOOP
         EXECUTE format($sql$
-            ALTER TABLE directory.%1$s ADD COLUMN owner text COLLATE "C";
-            COMMENT ON COLUMN directory.%1$s.owner IS
-                'The row counts against this account ID, address CIDR, or the operator; null: against its space only';
             CREATE INDEX %1$s_by_owner ON directory.%1$s (owner) WHERE owner IS NOT NULL;
             CREATE TRIGGER count_insert AFTER INSERT ON directory.%1$s FOR EACH ROW
                 WHEN (NEW.owner IS NOT NULL) EXECUTE FUNCTION directory.count_usage();

@@ -10,7 +10,10 @@ CREATE TABLE directory.policy (
     allows_public_buckets boolean NOT NULL DEFAULT true,
     search_in_contents    boolean NOT NULL DEFAULT false,
     links_need_password   boolean NOT NULL DEFAULT false,
-    max_link_days         integer CHECK (max_link_days > 0)
+    max_link_days         integer CHECK (max_link_days > 0),
+    max_retention_days    integer NOT NULL DEFAULT 365 CHECK (max_retention_days > 0),
+    second_factor         text    NOT NULL DEFAULT 'nobody'
+        CHECK (second_factor IN ('nobody', 'administrators', 'everybody'))
 );
 
 COMMENT ON TABLE directory.policy IS 'One row: what administrators have chosen for all nodes of the drive';
@@ -26,6 +29,8 @@ COMMENT ON COLUMN directory.policy.allows_public_buckets IS
 COMMENT ON COLUMN directory.policy.search_in_contents IS 'Whether the words in files are indexed, in plain text';
 COMMENT ON COLUMN directory.policy.links_need_password IS 'Whether a new link must have a password';
 COMMENT ON COLUMN directory.policy.max_link_days IS 'Days within which a new link must end; null: it needs no end';
+COMMENT ON COLUMN directory.policy.max_retention_days IS 'Longest retention of object lock that a client can set';
+COMMENT ON COLUMN directory.policy.second_factor IS 'Which accounts must have a second factor';
 
 INSERT INTO directory.policy DEFAULT VALUES;
 

@@ -4,47 +4,7 @@
 --
 -- Each trigger is an AFTER trigger with a condition, so that files without locks cost at most one index lookup.
 
-ALTER TABLE directory.policy
-    ADD COLUMN max_retention_days integer NOT NULL DEFAULT 365 CHECK (max_retention_days > 0);
-
-COMMENT ON COLUMN directory.policy.max_retention_days IS 'Longest retention of object lock that a client can set';
-
-ALTER TABLE directory.entry
-    ADD COLUMN has_object_lock   boolean NOT NULL DEFAULT false,
-    ADD COLUMN default_lock_mode text    CHECK (default_lock_mode IN ('GOVERNANCE', 'COMPLIANCE')),
-    ADD COLUMN default_lock_days integer CHECK (default_lock_days > 0),
-    ADD COLUMN is_lock_in_years  boolean NOT NULL DEFAULT false,
-    ADD CHECK (NOT has_object_lock OR versioning IS NOT DISTINCT FROM 'ENABLED'),
-    ADD CHECK ((default_lock_mode IS NULL) = (default_lock_days IS NULL));
-
 CREATE INDEX entry_with_object_lock ON directory.entry (space) WHERE has_object_lock;
-
-COMMENT ON COLUMN directory.entry.has_object_lock IS 'Whether versions can be locked, if this folder is a bucket';
-COMMENT ON COLUMN directory.entry.default_lock_mode IS 'Mode of the bucket''s default retention; null: it has none';
-COMMENT ON COLUMN directory.entry.default_lock_days IS 'For how long the default retention locks new versions';
-COMMENT ON COLUMN directory.entry.is_lock_in_years IS 'Whether the client gave that period in years of 365 days';
-
--- A locked version needs an id of its own: a second version with the id null could hide it.
-ALTER TABLE directory.version
-    ADD COLUMN lock_mode    text CHECK (lock_mode IN ('GOVERNANCE', 'COMPLIANCE')),
-    ADD COLUMN retain_until timestamptz,
-    ADD COLUMN legal_hold   boolean,
-    ADD CHECK ((lock_mode IS NULL) = (retain_until IS NULL)),
-    ADD CHECK (s3_id IS NOT NULL OR retain_until IS NULL AND legal_hold IS NULL);
-
-COMMENT ON COLUMN directory.version.lock_mode IS
-    'GOVERNANCE: the owner can shorten the retention; COMPLIANCE: nobody can; null: no retention';
-COMMENT ON COLUMN directory.version.retain_until IS 'The version is locked until then, by the clock of the database';
-COMMENT ON COLUMN directory.version.legal_hold IS 'Whether the version is locked without an end; null: never set';
-
-ALTER TABLE directory.multipart_upload
-    ADD COLUMN lock_mode    text,
-    ADD COLUMN retain_until timestamptz,
-    ADD COLUMN legal_hold   boolean;
-
-COMMENT ON COLUMN directory.multipart_upload.lock_mode IS 'lock_mode that the client asked for; null: the default';
-COMMENT ON COLUMN directory.multipart_upload.retain_until IS 'retain_until that the client asked for';
-COMMENT ON COLUMN directory.multipart_upload.legal_hold IS 'legal_hold that the client asked for; null: none';
 
 CREATE FUNCTION directory.is_locked(retain_until timestamptz, legal_hold boolean) RETURNS boolean
 LANGUAGE sql STABLE AS $$
