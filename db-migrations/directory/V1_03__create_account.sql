@@ -12,7 +12,6 @@ CREATE TABLE directory.account (
     created_at              timestamptz      NOT NULL DEFAULT now(),
     reset_at                timestamptz,
     sponsors                text[]           NOT NULL DEFAULT '{}',
-    formerly_managed        uuid[]           NOT NULL DEFAULT '{}',
     is_disabled_by_provider boolean          NOT NULL DEFAULT false,
     provider_email          text,
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
@@ -38,8 +37,6 @@ COMMENT ON COLUMN directory.account.created_at IS 'When the account was created'
 COMMENT ON COLUMN directory.account.reset_at IS 'Last reset, or suspension of one credential; null: never';
 COMMENT ON COLUMN directory.account.sponsors IS
     'Names of the accounts that have appointed this one or could set its password, and of their sponsors';
-COMMENT ON COLUMN directory.account.formerly_managed IS
-    'Groups in which the account has lost the role of manager since its last reset';
 COMMENT ON COLUMN directory.account.is_disabled_by_provider IS
     'Whether a job has disabled it because the person has left, and may enable it again';
 COMMENT ON COLUMN directory.account.provider_email IS

@@ -103,8 +103,7 @@ public final class ShareResource {
                 Optional.of(fields.future("EndsAt", clock.instant())).filter(end -> fields.has("EndsAt")),
                 Optional.of(password(fields)).filter(password -> fields.has("Password")),
                 Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads"))), caller);
-        ShareAccess access = shares.accessOf(caller);
-        return describe(share, shares.secret(share, access), access);
+        return describe(share, shares.secret(share, caller), shares.accessOf(caller));
     }
 
     /** Says what administrators demand of links. */
@@ -185,7 +184,7 @@ public final class ShareResource {
 
     private Document page(Page<Share> page, Caller caller) {
         ShareAccess access = shares.accessOf(caller);
-        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, access), access));
+        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, caller), access));
     }
 
     private Document describe(Share share, Optional<String> secret, ShareAccess access) {

@@ -127,15 +127,9 @@ public final class Members {
         }
         Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
         if (isLower(role, old)) {
-            if (old.get() == GroupRole.MANAGER) {
-                Suspension.recordFormerManager(connection, member.id(), group.id());
-            }
             Suspension.ofLostRights(connection, member.id(), space, actor);
         }
         recordOrigin(connection, space, member.id(), old, role, actor);
-        if (actor.isAdministrator() && role.equals(Optional.of(GroupRole.MANAGER))) {
-            Suspension.recordNewManager(connection, group.id(), actor);
-        }
         Audit.recordSuccess(connection, actor,
                 role.isEmpty() ? "remove-member" : old.isEmpty() ? "add-member" : "change-role",
                 group.name() + " " + member.name() + role.map(given -> " " + given.text()).orElse(""));

@@ -47,38 +47,6 @@ public final class Suspension {
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
     /**
-     * A manager can read the addresses of the links that the group has inherited, and knows them after stepping down.
-     * An invited one has read none.
-     */
-    private static final String MARK_INHERITED_LINKS = """
-            UPDATE directory.origin SET needs_review = true, account = NULL WHERE number IN (
-                SELECT min(number)
-                  FROM directory.account AS me CROSS JOIN LATERAL (
-                       SELECT group_id FROM directory.membership WHERE member = me.account AND role = 'manager'
-                        UNION
-                       SELECT unnest(me.formerly_managed)) AS managed
-                  JOIN directory.share ON creator = group_id AND secret IS NOT NULL
-                  JOIN directory.origin ON (origin.space, origin.share) = (share.space, share.id)
-                 WHERE me.account = ? AND (reset_at IS NOT NULL OR is_disabled)
-                 GROUP BY share.space, share.id HAVING NOT bool_or(needs_review))
-            RETURNING number, kind""";
-    private static final String ADD_MANAGED = """
-            UPDATE directory.account SET formerly_managed = array_remove(formerly_managed, given.id) || given.id
-              FROM (SELECT ?::uuid) AS given (id) WHERE account = ?""";
-    private static final String ADD_LINK_ORIGINS = """
-            INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
-                                          credential_kind, credential_name, created_at, saved)
-            SELECT DISTINCT ON (target) kind, target, origin.space, heir.*, actor, client, false, credential_kind,
-                   credential_name, origin.created_at, saved
-              FROM (SELECT ?::uuid, ?::uuid) AS heir (account, credential), directory.share
-              JOIN directory.origin ON (origin.space, origin.share) = (share.space, share.id)
-             WHERE creator = ? AND secret IS NOT NULL AND heir.account IS NOT NULL AND NOT EXISTS (
-                   SELECT FROM directory.origin AS same
-                    WHERE (same.space, same.share, same.account) = (share.space, share.id, heir.account))
-             ORDER BY target, needs_review DESC""";
-    private static final String FORGET_MANAGED =
-            "UPDATE directory.account SET formerly_managed = '{}' WHERE account = ? AND formerly_managed <> '{}'";
-    /**
      * What outlives an account in a group gets further origins: the account that took its rights there away, and the
      * accounts that gave them; a share also gets the account's sponsors, which could make it an administrator.
      * Otherwise an intruder could hide a link or a member from the reset, by setting it up with a second account and
@@ -166,8 +134,6 @@ public final class Suspension {
      */
     public static void ofAccount(Connection connection, UUID account, boolean isAddressProven) throws SQLException {
         suspend(connection, MARK_ALL, account, isAddressProven);
-        suspend(connection, MARK_INHERITED_LINKS, account);
-        Sql.run(connection, FORGET_MANAGED, account);
         Sql.run(connection, END_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }
@@ -236,29 +202,11 @@ public final class Suspension {
         Shares.passToGroups(connection, account);
         Shares.deleteUnauthorized(connection, account);
         suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
-        if (leavesNoHeir) {
-            suspend(connection, MARK_INHERITED_LINKS, account);
-        }
         suspend(connection, MARK_CROWDED, account, space.orElse(null));
         Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
                 space.orElse(null), account);
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
-    }
-
-    /** Makes the next reset of an account suspend the inherited links of a group that it no longer manages. */
-    public static void recordFormerManager(Connection connection, UUID account, UUID group) throws SQLException {
-        Sql.run(connection, ADD_MANAGED, group, account);
-    }
-
-    /**
-     * Makes a reset of an administrator suspend the links that a group has inherited so far. A manager whom the
-     * administrator appoints can read their addresses, and an intruder could remove that manager again.
-     */
-    public static void recordNewManager(Connection connection, UUID group, Audit.Actor administrator)
-            throws SQLException {
-        Sql.run(connection, ADD_LINK_ORIGINS, Origins.lockAccount(connection, administrator).orElse(null),
-                administrator.credential().orElse(null), group);
     }
 
     /** Suspends what a person has set up in a group that it has just lost, because an intruder may control it. */

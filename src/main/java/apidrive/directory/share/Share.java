@@ -28,11 +28,10 @@ import apidrive.directory.right.Rights;
  * @param creator   empty if an administrator's token created the share
  * @param createdBy display name of the creator
  * @param withDisplayName display name of the account or group; empty for other recipients
- * @param isInherited whether the group is the creator, because the person who created it can no longer share there
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
         Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
-        EntryId entry, ShareState state, Optional<String> withDisplayName, boolean isInherited) {
+        EntryId entry, ShareState state, Optional<String> withDisplayName) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
@@ -42,7 +41,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
                    COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry, state,
-                   receiver.display_name AS receiver_display_name, %s AS breaks_rules, author.is_group AS is_inherited
+                   receiver.display_name AS receiver_display_name, %s AS breaks_rules
               FROM directory.share JOIN directory.right USING (space, entry, subject)
               JOIN directory.space USING (space)
               LEFT JOIN directory.account AS author ON author.account = creator
@@ -129,7 +128,6 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                 Optional.ofNullable(row.getObject("creator", UUID.class)), row.getString("created_by"),
                 Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")),
                 ShareState.parse(row.getString("state")),
-                Optional.ofNullable(row.getString("receiver_display_name")),
-                row.getBoolean("is_inherited"));
+                Optional.ofNullable(row.getString("receiver_display_name")));
     }
 }

@@ -29,12 +29,6 @@ public record ShareAccess(Caller caller, Set<String> managed) {
         return (share.isCreatedBy(caller) || manages(share)) && !share.subject().equals(Subjects.BUCKET);
     }
 
-    /** The rule of {@link Shares#secret}. */
-    boolean mayReadSecret(Share share) {
-        boolean isHeir = share.isInherited() && manages(share) && caller.session().isPresent();
-        return (share.isCreatedBy(caller) || isHeir) && !share.isSuspended();
-    }
-
     private boolean manages(Share share) {
         return managed.contains(share.path().space());
     }

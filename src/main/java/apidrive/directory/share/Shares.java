@@ -76,8 +76,11 @@ public final class Shares {
     private static final String SET_SUBJECT = """
             UPDATE directory.right SET subject = ?
              WHERE (space, entry, subject) IN (SELECT space, entry, subject FROM directory.share WHERE id = ?)""";
-    private static final String SET_SECRET =
-            "UPDATE directory.share SET secret = ?, creator = COALESCE(creator, ?) WHERE id = ?";
+    private static final String SET_SECRET = """
+            UPDATE directory.share SET secret = ?,
+                   creator = COALESCE((SELECT account FROM directory.account WHERE account = creator AND NOT is_group),
+                                      ?)
+             WHERE id = ?""";
     private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id";
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
@@ -156,13 +159,13 @@ public final class Shares {
     }
 
     /**
-     * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do
-     * not get it, because they would still know it after leaving the group. Only when the group has inherited a link
-     * do its managers get it, with a session. Tokens of the drive have no account, so they get it only from
-     * {@link #secretOfNew}: a stolen one could otherwise read the links of all others.
+     * Returns the secret of a link to its creator; empty if the master key has changed. No other account gets it, not
+     * even the manager of a group that has inherited the link: it would still know the secret after leaving the group,
+     * and a reset would have to find all links that it has seen. Tokens of the drive have no account, so they get it
+     * only from {@link #secretOfNew}.
      */
-    public Optional<String> secret(Share share, ShareAccess access) {
-        return access.mayReadSecret(share) ? secretOfNew(share) : Optional.empty();
+    public Optional<String> secret(Share share, Caller caller) {
+        return share.isCreatedBy(caller) && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
     }
 
     /** Reads what the caller may do with shares at this moment. */
@@ -176,8 +179,8 @@ public final class Shares {
     }
 
     /**
-     * Gives new secrets to those of these shares that are links. A link without a creator passes to {@code keeper},
-     * which can then read the secret. Checks no rights.
+     * Gives new secrets to those of these shares that are links. A link that belongs to no person passes to
+     * {@code keeper}, which can then read the secret. Checks no rights.
      */
     public void replaceSecrets(Connection connection, List<UUID> ids, UUID keeper) throws SQLException {
         for (UUID id : Sql.rows(connection, LINKS, row -> row.getObject(1, UUID.class),

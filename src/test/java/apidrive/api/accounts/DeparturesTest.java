@@ -80,7 +80,8 @@ class DeparturesTest {
                 + entries(heir.ok("GET", files + "?trash")).get(0).get("Number", Object.class).orElseThrow());
         assertThat(heir.read(files + "old")).isEqualTo("deleted");
         assertThat(heir.read(files + "?activity")).contains("\"write\"");
-        assertThat(heir.read("/api/drive/shares")).contains(own);
+        assertThat(heir.read("/api/drive/shares")).contains("\"Path\":\"work/\",\"Kind\":\"link\"")
+                .doesNotContain(own);
         assertThat(ada.list("", "oc:permissions")).containsEntry(tom.name() + " (group)/", "RGCK");
         assertThat(List.of(tom.browser(), tom.client())).allMatch(one -> one.get(files + "old").status() == 401);
         assertThat(listed(tom).get("IsGroup", Boolean.class)).contains(true);

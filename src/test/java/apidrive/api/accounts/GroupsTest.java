@@ -10,6 +10,7 @@ import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -157,29 +158,40 @@ class GroupsTest {
 
         assertThat(stranger.read(link)).isEqualTo("text");
         assertThat(shares(manager)).singleElement().satisfies(one -> {
-            assertThat(one.text("Url").orElseThrow()).endsWith(link);
+            assertThat(one.text("Url")).isEmpty();
             manager.browser().ok("PATCH", "/api/drive/shares/" + one.text("Id").orElseThrow(), "MaxDownloads", 5);
         });
         assertThat(editor.browser().write(file, "changed")).isIn(401, 403);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"the creator", "the remover", "a manager", "a former manager"})
+    @ValueSource(strings = {"the creator", "the remover"})
     void a_reset_suspends_the_link_of_a_former_member(String whose) {
         SyncApp remover = SyncApp.invite(admin, "remover");
         admin.ok("PUT", "/api/admin/accounts/" + remover.name(), "IsAdministrator", true);
         String link = createLink(editor.browser(), team + "/plan");
         remover.browser().delete(member(editor)).is(204);
-        SyncApp former = SyncApp.invite(admin, "former");
-        List.of("manager", "viewer").forEach(role -> setRole(manager, former, role).is(204));
 
-        TestClient afterReset = reset(Map.of("the creator", editor, "the remover", remover, "a manager", manager,
-                "a former manager", former).get(whose));
+        TestClient afterReset = reset(whose.equals("the creator") ? editor : remover);
 
         stranger.get(link).is(404);
-        (whose.equals("the creator") || whose.equals("a former manager") ? manager.browser() : afterReset)
+        (whose.equals("the creator") ? manager.browser() : afterReset)
                 .ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
         stranger.get(link).is(200);
+    }
+
+    @Test
+    void an_inherited_link_with_a_new_address_belongs_to_the_manager_who_kept_it() {
+        String old = createLink(editor.browser(), team + "/plan");
+        admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + editor.name());
+        reset(editor);
+
+        manager.browser().ok("POST", REVIEW + "/keep", "IsAll", true);
+
+        String link = URI.create(shares(manager).get(0).text("Url").orElseThrow()).getPath();
+        assertThat(List.of(stranger.get(old).status(), stranger.get(link).status())).containsExactly(404, 200);
+        reset(manager);
+        stranger.get(link).is(404);
     }
 
     @Test
@@ -222,36 +234,18 @@ class GroupsTest {
     }
 
     @Test
-    void inherited_links_are_suspended_when_a_manager_deletes_itself() {
-        String link = createLink(editor.browser(), team + "/plan");
-        manager.browser().delete(member(editor)).is(204);
-        SyncApp robbed = newAdministrator();
-        setRole(manager, robbed, "manager").is(204);
-
-        robbed.browser().ok("DELETE", "/api/admin/accounts/" + robbed.name());
-
-        stranger.get(link).is(404);
-    }
-
-    @Test
     void the_reset_of_an_administrator_covers_a_manager_that_was_deleted() {
-        String inherited = createLink(editor.browser(), team + "/plan");
-        manager.browser().delete(member(editor)).is(204);
         SyncApp robbed = newAdministrator();
         SyncApp helper = SyncApp.invite(admin, "helper");
         SyncApp accomplice = SyncApp.invite(admin, "accomplice");
         appointManager(robbed, helper);
         setRole(helper, accomplice, "manager").is(204);
         robbed.browser().ok("DELETE", "/api/admin/accounts/" + helper.name());
-        stranger.get(inherited).is(200);
 
         TestClient owner = reset(robbed);
 
-        stranger.get(inherited).is(404);
         assertThat(owner.get(REVIEW).text()).contains(accomplice.name());
         accomplice.browser().get(file).is(200);
-        owner.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
-        stranger.get(inherited).is(200);
     }
 
     @Test

@@ -72,7 +72,7 @@ final class ShareDescriptions {
     private Document addLink(Document document, Share share) {
         String password = share.hasPassword() ? ShareForm.SAME_PASSWORD : null;
         document.with("share_type", ShareType.LINK.number()).with("password", password).with("share_with", password);
-        shares.secret(share, access)
+        shares.secret(share, access.caller())
                 .ifPresent(secret -> document.with("token", secret).with("url", url + "/s/" + secret));
         return document;
     }
