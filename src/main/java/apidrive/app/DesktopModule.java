@@ -8,6 +8,9 @@ import java.util.function.Supplier;
 
 import apidrive.api.storage.DesktopResource;
 import apidrive.common.config.DesktopConfig;
+import apidrive.common.job.JobRunner;
+import apidrive.common.tls.CertificateJob;
+import apidrive.common.tls.ServerCertificate;
 import apidrive.common.wire.Digest;
 import apidrive.directory.connection.FullNodeList;
 import apidrive.directory.store.Store;
@@ -19,7 +22,6 @@ import apidrive.piece.desktop.DesktopNodes;
 import apidrive.piece.desktop.DesktopRelay;
 import apidrive.piece.desktop.DesktopTls;
 import apidrive.piece.desktop.Desktops;
-import apidrive.piece.desktop.ServerCertificate;
 
 /** The part of a node that registers desktop members and accepts their connections. */
 final class DesktopModule implements AutoCloseable {
@@ -29,6 +31,7 @@ final class DesktopModule implements AutoCloseable {
     private final DesktopNodes nodes;
     private final DesktopRelay relay;
     private final Supplier<Digest> fingerprint;
+    private final Optional<CertificateJob> configured;
     private final Optional<DesktopTls> tls;
     private DesktopListener listener;
     private volatile ServerCertificate selfSigned;
@@ -41,6 +44,7 @@ final class DesktopModule implements AutoCloseable {
                 new StoreStates(context.directoryDatabase())::markHealthy, nodes::addresses);
         this.relay = new DesktopRelay(members, nodes, network.client(), context.directory().connection()::identity);
         this.fingerprint = () -> selfSigned(context).fingerprint();
+        this.configured = config.tlsPort().flatMap(port -> context.config().serve().tls()).map(CertificateJob::new);
         this.tls = config.tlsPort().map(port -> createTls(context));
     }
 
@@ -54,7 +58,8 @@ final class DesktopModule implements AutoCloseable {
     }
 
     /** Opens the ports. Throws {@link IllegalStateException} with a message for the operator if that fails. */
-    void start() {
+    void start(JobRunner jobs) {
+        configured.ifPresent(jobs::start);
         if (config.hasPort()) {
             listener = new DesktopListener(members);
             config.port().ifPresent(port -> listen(port, Optional.empty()));
@@ -96,13 +101,10 @@ final class DesktopModule implements AutoCloseable {
 
     private DesktopTls createTls(NodeContext context) {
         try {
-            Optional<ServerCertificate> configured = config.keyFile().isEmpty() ? Optional.empty()
-                    : Optional.of(ServerCertificate.read(config.certificateFile().orElseThrow(),
-                            config.keyFile().get()));
-            return new DesktopTls(() -> selfSigned(context), configured);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new IllegalStateException(
-                    "APIDRIVE_MEMBER_CERTIFICATE_FILE or APIDRIVE_MEMBER_KEY_FILE cannot be used: " + e, e);
+            return new DesktopTls(() -> selfSigned(context),
+                    () -> configured.map(CertificateJob::current).orElseGet(() -> selfSigned(context)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java cannot offer TLS to desktop members", e);
         }
     }
 }

@@ -243,7 +243,7 @@ public final class Node implements AutoCloseable {
         registerMetrics(config);
         network.membership().start();
         if (isFullNode) {
-            stores.openMemberPorts();
+            stores.openMemberPorts(jobs);
         }
         Threads.start("apidrive-warm-up", Digest::warmUp);
         if (config.settings().hasHifadhiDefaults()) {

@@ -12,6 +12,7 @@ import apidrive.api.storage.ProviderSignIn;
 import apidrive.api.storage.ProviderSignInResource;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
@@ -62,8 +63,8 @@ final class StoreModule implements AutoCloseable {
     }
 
     /** Throws {@link IllegalStateException} with a message for the operator if a port cannot be opened. */
-    void openMemberPorts() {
-        members.start();
+    void openMemberPorts(JobRunner jobs) {
+        members.start(jobs);
     }
 
     /** Opens a store of any kind. */

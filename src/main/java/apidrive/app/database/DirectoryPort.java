@@ -15,7 +15,7 @@ import apidrive.app.postgres.ServerPlan;
 import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.NodeConfig;
-import apidrive.piece.desktop.ServerCertificate;
+import apidrive.common.tls.ServerCertificate;
 import org.postgresql.ssl.SingleCertValidatingFactory;
 
 /**

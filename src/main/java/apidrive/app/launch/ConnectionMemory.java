@@ -20,7 +20,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
  */
 final class ConnectionMemory {
     private static final int HEAP_SHARE = 8;
-    private static final int LARGE_BYTES = 3 * CONNECTION_BYTES;  // more than a usual upload counts
+    private static final int LARGE_BYTES = 2 * CONNECTION_BYTES;  // more than a usual upload adds
     private static final int EVICTED_SHARE = 16;  // one at a time, each new connection would search all others
 
     /** An open connection. */
@@ -41,16 +41,21 @@ final class ConnectionMemory {
     }
 
     private final long maxBytes;
+    private final int connectionBytes;
     private final Map<String, Share> shares = new HashMap<>();
     private long usedBytes;
 
-    /** Offers an eighth of the heap, and at most three quarters of the files that the process may open. */
-    ConnectionMemory() {
-        this(Math.min(Runtime.getRuntime().maxMemory() / HEAP_SHARE, maxOpenFiles() * 3 / 4 * CONNECTION_BYTES));
+    /** Each connection counts {@code connectionBytes} from its start. */
+    ConnectionMemory(long maxBytes, int connectionBytes) {
+        this.maxBytes = maxBytes;
+        this.connectionBytes = connectionBytes;
     }
 
-    ConnectionMemory(long maxBytes) {
-        this.maxBytes = maxBytes;
+    /** Offers an eighth of the heap, and at most three quarters of the files that the process may open. */
+    static ConnectionMemory ofProcess(boolean hasTls) {
+        int each = CONNECTION_BYTES + (hasTls ? TlsConnection.HEAP_BYTES : 0);
+        return new ConnectionMemory(
+                Math.min(Runtime.getRuntime().maxMemory() / HEAP_SHARE, maxOpenFiles() * 3 / 4 * each), each);
     }
 
     /** Counts a new connection; may evict any connection, also this one. */
@@ -58,7 +63,7 @@ final class ConnectionMemory {
         synchronized (this) {
             shares.computeIfAbsent(connection.address(), address -> new Share()).connections.put(connection, 0L);
         }
-        grow(connection, CONNECTION_BYTES);
+        grow(connection, connectionBytes);
     }
 
     /** Counts more bytes for a connection, unless it has been removed; may evict like {@link #add}. */
@@ -88,7 +93,7 @@ final class ConnectionMemory {
         List<Connection> excess = new ArrayList<>();
         while (usedBytes > maxBytes) {
             Share largest = Collections.max(shares.values(), Comparator.comparingLong(each -> each.bytes));
-            List<Connection> chosen = largest.connections.getOrDefault(connection, 0L) > LARGE_BYTES
+            List<Connection> chosen = largest.connections.getOrDefault(connection, 0L) > connectionBytes + LARGE_BYTES
                     ? List.of(connection) : mostSilent(largest);
             chosen.forEach(this::remove);
             excess.addAll(chosen);

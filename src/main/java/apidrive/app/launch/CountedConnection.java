@@ -34,6 +34,8 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
     private final ConnectionMemory memory;
     private final String address;
+    /** The layer below TLS, which knows its idle time, and closes without writing to the client. */
+    private final EndPoint socket;
     /** Never shrinks, because the parser keeps its buffers for the next request. */
     private final AtomicLong countedBytes = new AtomicLong();
     private volatile int items;
@@ -45,8 +47,14 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory) {
         super(http, connector, endPoint);
         this.memory = memory;
-        this.address = endPoint.getRemoteSocketAddress() instanceof InetSocketAddress socket
-                ? ClientNetwork.of(socket.getAddress()) : "";
+        this.address = addressOf(endPoint);
+        this.socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
+    }
+
+    /** Returns the IPv4 address or IPv6 /64 of the client; empty if the connection has ended. */
+    static String addressOf(EndPoint endPoint) {
+        return endPoint.getRemoteSocketAddress() instanceof InetSocketAddress client
+                ? ClientNetwork.of(client.getAddress()) : "";
     }
 
     @Override
@@ -56,14 +64,14 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
     @Override
     public long silentMillis() {
-        return ((IdleTimeout) getEndPoint()).getIdleFor();
+        return ((IdleTimeout) socket).getIdleFor();
     }
 
     @Override
     public void evict() {
         isEvicted = true;
         // Not close(), which would read the input while another thread parses it. Callbacks may wait for a route.
-        getExecutor().execute(getEndPoint()::close);
+        getExecutor().execute(socket::close);
     }
 
     @Override

@@ -30,8 +30,8 @@ final class FairConnector extends ServerConnector {
     private final FairQueue queue;
 
     /** If {@code queue} overflows, the address that has the most loses its newest connection. */
-    FairConnector(Server server, ConnectionFactory connections, FairQueue queue) {
-        super(server, connections);
+    FairConnector(Server server, FairQueue queue, ConnectionFactory... layers) {
+        super(server, layers);
         this.queue = queue;
     }
 

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 import apidrive.common.batch.FairQueue;
+import apidrive.common.config.NodeConfig;
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
@@ -17,9 +17,11 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.HostPort;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,22 +49,21 @@ final class JettyServer {
             + "SUSPICIOUS_PATH_CHARACTERS,ILLEGAL_PATH_CHARACTERS");
     private static final long STOP_MILLIS = 10_000;  // time for running requests to finish
 
-    private final ConnectionMemory memory = new ConnectionMemory();
+    private final ConnectionMemory memory;
     private final FairQueue newConnections = FairConnector.newQueue();
     private final Server server;
     private final WebAppContext webapp = new WebAppContext();
     private final ServerConnector connector;
-    private final String host;
+    private final NodeConfig.Serve serve;
+    private final Optional<TlsContext> tls;
 
-    /**
-     * Prepares a server on {@code port} (0 for any free port) and {@code extraPorts}. Unpacks the WAR below
-     * {@code folder}, and logs each request to {@code accessLog}.
-     */
-    JettyServer(Path war, Path folder, String host, int port, Set<Integer> extraPorts, Optional<Path> accessLog)
-            throws IOException {
+    /** Prepares a server on all ports of {@code config}. Unpacks the WAR below {@code folder}. */
+    JettyServer(Path war, Path folder, NodeConfig config, Optional<TlsContext> tls) throws IOException {
         this.server = new Server(new QueuedThreadPool(THREADS, IDLE_THREADS, THREAD_IDLE_MILLIS), null,
                 new ArrayByteBufferPool(0, BUFFER_STEP_BYTES, OUTPUT_BYTES));  // the default pools only up to 64 KiB
-        this.host = host;
+        this.serve = config.serve();
+        this.tls = tls;
+        this.memory = ConnectionMemory.ofProcess(tls.isPresent());
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setHeaderCacheCaseSensitive(true);  // otherwise Jetty changes the case of values that S3 clients sign
@@ -72,8 +73,11 @@ final class JettyServer {
         http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
         http.setMaxResponseHeaderSize(RESPONSE_HEADER_BYTES);
         http.setUriCompliance(ANY_FILE_NAME);
-        this.connector = addConnector(port, http);
-        extraPorts.forEach(other -> addConnector(other, http));
+        if (tls.isPresent()) {  // any Host is allowed: health checks use an address that no certificate names
+            http.addCustomizer(new SecureRequestCustomizer(false));
+        }
+        this.connector = addConnector(serve.port(), http);
+        config.protocols().ports().keySet().forEach(other -> addConnector(other, http));
         webapp.setContextPath("/");
         webapp.setWar(war.toString());
         webapp.setTempDirectory(Files.createDirectory(folder.resolve("webapp")).toFile());
@@ -81,7 +85,7 @@ final class JettyServer {
         webapp.setInitParameter("apidrive.fail-fast", "true");  // see NodeListener.FAIL_FAST
         server.setHandler(new GracefulHandler(webapp));
         server.setStopTimeout(STOP_MILLIS);
-        accessLog.ifPresent(file -> server.setRequestLog(new AccessLog(file)));
+        serve.accessLog().ifPresent(file -> server.setRequestLog(new AccessLog(file)));
     }
 
     private ServerConnector addConnector(int port, HttpConfiguration http) {
@@ -94,8 +98,9 @@ final class JettyServer {
             }
         };
         connections.setInputBufferSize(INPUT_BYTES);
-        ServerConnector added = new FairConnector(server, connections, newConnections);
-        added.setHost(host);
+        ServerConnector added = tls.isEmpty() ? new FairConnector(server, newConnections, connections)
+                : new FairConnector(server, newConnections, tls.get().connections(newConnections), connections);
+        added.setHost(serve.host());
         added.setPort(port);
         added.setAcceptQueueSize(ACCEPT_QUEUE);
         server.addConnector(added);
@@ -114,8 +119,8 @@ final class JettyServer {
     }
 
     URI url() {
-        return URI.create("http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + connector.getLocalPort()
-                + "/");
+        return URI.create(serve.scheme() + "://" + HostPort.normalizeHost(serve.host()) + ":"
+                + connector.getLocalPort() + "/");
     }
 
     void join() throws InterruptedException {

@@ -75,7 +75,7 @@ public final class Main {
     private static List<String> libraries(String[] args) {
         List<String> libraries = new ArrayList<>(COMMAND_LIBRARIES);
         switch (args.length == 0 ? "" : args[0]) {
-            case "serve" -> libraries.add(SERVER_LIBRARIES);
+            case "serve" -> libraries.addAll(List.of(SERVER_LIBRARIES, ALL_LIBRARIES + "bcprov-"));
             case "admin-link", "join-token", "keys", "demo" -> libraries.add(ALL_LIBRARIES);
             case "directory" -> libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
             case "backup", "restore-backup", "export" ->

@@ -20,6 +20,7 @@ public final class Program {
 
     /** Runs a command and returns its exit code; {@code unpacked} is a folder that is deleted at exit. */
     public static int run(Path war, Path unpacked, String[] args) {
+        TrustedCertificates.addFromEnvironment(unpacked);
         ServeCommand serve = new ServeCommand(war, unpacked);
         AdminLinkCommand adminLink = new AdminLinkCommand();
         JoinTokenCommand joinToken = new JoinTokenCommand();

@@ -2,6 +2,7 @@ package apidrive.app.launch;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -11,6 +12,7 @@ import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.job.JobRunner;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -56,10 +58,10 @@ final class ServeCommand {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         PATHS.setLevel(Level.SEVERE);
         HEADERS.forEach(logger -> logger.setLevel(Level.SEVERE));
-        try {
+        try (JobRunner jobs = new JobRunner(InstantSource.system())) {
             NodeConfig config = ConfigReader.ofProcess();
-            JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(),
-                    config.protocols().ports().keySet(), config.serve().accessLog());
+            JettyServer server = new JettyServer(war, unpacked, config,
+                    config.serve().tls().map(files -> TlsContext.start(files, config.url(), jobs)));
             server.start();
             IdleMemory.release();
             PrintWriter out = parsed.commandSpec().commandLine().getOut();

@@ -66,8 +66,8 @@ public final class ConfigReader {
             values.addError(name(STORE_WRITERS) + " must leave two connections of " + name(POOL) + " to retrievals");
         }
         long slots = values.number(SLOTS, 0, MAX_SLOTS);
-        URI url = url(port);
-        NodeConfig.Serve serve = new NodeConfig.Serve(values.text(HOST), port, values.optionalPath(ACCESS_LOG));
+        NodeConfig.Serve serve = new NodeConfig.Serve(values.text(HOST), port, tls(), values.optionalPath(ACCESS_LOG));
+        URI url = url(serve);
         NodeConfig.Postgres postgres = new NodeConfig.Postgres(databases.jdbc(),
                 values.duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 values.optionalPort(Setting.DIRECTORY_PORT));
@@ -200,8 +200,17 @@ public final class ConfigReader {
         return values.optionalPath(setting).map(Path::toAbsolutePath).orElse(data.resolve(name));
     }
 
-    private URI url(int port) {
-        return httpUrl(values.text(URL).isEmpty() ? "http://localhost:" + port : values.text(URL))
+    private Optional<TlsFiles> tls() {
+        Optional<Path> certificate = values.optionalPath(TLS_CERTIFICATE_FILE);
+        Optional<Path> key = values.optionalPath(TLS_KEY_FILE);
+        if (certificate.isPresent() != key.isPresent()) {
+            values.addError(name(TLS_CERTIFICATE_FILE) + " and " + name(TLS_KEY_FILE) + " must be set together");
+        }
+        return certificate.flatMap(chain -> key.map(file -> new TlsFiles(chain, file)));
+    }
+
+    private URI url(NodeConfig.Serve serve) {
+        return httpUrl(values.text(URL).isEmpty() ? serve.scheme() + "://localhost:" + serve.port() : values.text(URL))
                 .orElseGet(() -> values.reject(URL, HTTP_URL_RULE, null));
     }
 

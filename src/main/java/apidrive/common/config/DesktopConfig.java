@@ -1,6 +1,5 @@
 package apidrive.common.config;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,13 +9,12 @@ import apidrive.common.net.DesktopUrl;
 /**
  * The ports to which desktop members connect.
  *
- * @param host            the address to listen on
- * @param urls            the addresses at which members reach this node; empty for its ports
- * @param publicHost      the host of the node's URL; empty if that URL is not set
- * @param certificateFile present exactly if {@code keyFile} is
+ * @param host       the address to listen on
+ * @param urls       the addresses at which members reach this node; empty for its ports
+ * @param publicHost the host of the node's URL; empty if that URL is not set
  */
 public record DesktopConfig(String host, Optional<Integer> port, Optional<Integer> tlsPort, List<DesktopUrl> urls,
-        Optional<String> publicHost, Optional<Path> certificateFile, Optional<Path> keyFile) {
+        Optional<String> publicHost) {
     public boolean hasPort() {
         return port.isPresent() || tlsPort.isPresent();
     }

@@ -19,8 +19,11 @@ import java.util.Set;
 public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres postgres, Directory directory,
         Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access, Clients clients,
         DesktopConfig members, Network network, CloudConfig clouds, Settings settings) {
-    /** The HTTP server of the {@code serve} command. Port 0 selects a free port. */
-    public record Serve(String host, int port, Optional<Path> accessLog) {
+    /** The HTTP server of the {@code serve} command. Port 0 selects a free port. Members get {@code tls} too. */
+    public record Serve(String host, int port, Optional<TlsFiles> tls, Optional<Path> accessLog) {
+        public String scheme() {
+            return tls.isPresent() ? "https" : "http";
+        }
     }
 
     /**

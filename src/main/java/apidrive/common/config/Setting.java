@@ -15,9 +15,13 @@ public enum Setting {
     DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
     HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
     PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
+    TLS_CERTIFICATE_FILE("", "PEM file with a certificate and its chain, reloaded when it changes; `serve` then uses "
+            + "HTTPS on all its HTTP ports, and Cloudstrype's array client gets it on MEMBER_TLS_PORT; empty: HTTP"),
+    TLS_KEY_FILE("", "PEM file with the unencrypted private key of TLS_CERTIFICATE_FILE"),
     ACCESS_LOG("", "File in which `serve` logs each request, without names, ids and query strings; if the name "
             + "contains yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
-    URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT"),
+    URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT, or https with "
+            + "TLS_CERTIFICATE_FILE"),
     ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
             + "chunk are spread over zones"),
     JDBC_URL("", "jdbc:postgresql://… of an external database; empty: JNDI jdbc/apidrive, else an embedded "
@@ -103,9 +107,6 @@ public enum Setting {
     MEMBER_HOST("0.0.0.0", "Address that MEMBER_TLS_PORT and MEMBER_PORT listen on"),
     MEMBER_URLS("", "Addresses at which desktop members reach this node, such as ssl://a.example.org:8766, "
             + "comma-separated; empty: its ports on the host of URL"),
-    MEMBER_CERTIFICATE_FILE("", "PEM file with the certificate chain that Cloudstrype's array client gets on "
-            + "MEMBER_TLS_PORT; empty: a self-signed certificate"),
-    MEMBER_KEY_FILE("", "PEM file with the unencrypted PKCS #8 key of MEMBER_CERTIFICATE_FILE"),
     PUBLIC_ACCESS("", "What clients may do without signing in, in all protocols: write (add and read public "
             + "files), read, or none; shared links always work; empty: as chosen on the admin page, at first write"),
     CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "

@@ -39,14 +39,9 @@ final class StoreSettingsReader {
         List<DesktopUrl> urls = values.list(MEMBER_URLS).stream().flatMap(text -> DesktopUrl.parse(text)
                 .or(() -> values.reject(MEMBER_URLS, "must be addresses such as ssl://HOST:PORT", Optional.empty()))
                 .stream()).toList();
-        DesktopConfig members = new DesktopConfig(values.text(MEMBER_HOST), values.optionalPort(MEMBER_PORT),
+        return new DesktopConfig(values.text(MEMBER_HOST), values.optionalPort(MEMBER_PORT),
                 values.optionalPort(MEMBER_TLS_PORT), urls,
-                Optional.ofNullable(url).filter(set -> !values.text(URL).isEmpty()).map(URI::getHost),
-                values.optionalPath(MEMBER_CERTIFICATE_FILE), values.optionalPath(MEMBER_KEY_FILE));
-        if (members.certificateFile().isPresent() != members.keyFile().isPresent()) {
-            values.addError(name(MEMBER_CERTIFICATE_FILE) + " and " + name(MEMBER_KEY_FILE) + " must be set together");
-        }
-        return members;
+                Optional.ofNullable(url).filter(set -> !values.text(URL).isEmpty()).map(URI::getHost));
     }
 
     private Optional<CloudConfig.App> app(Setting id, Setting secret, Setting urls, String scope) {

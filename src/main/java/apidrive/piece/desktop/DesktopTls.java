@@ -7,7 +7,6 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -16,6 +15,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 
+import apidrive.common.tls.ServerCertificate;
 import apidrive.common.wire.DesktopProtocol;
 
 /**
@@ -29,14 +29,13 @@ public final class DesktopTls {
     private final SSLContext context;
 
     /**
-     * {@code configured} is for clients of the original protocol; if it is empty, they get {@code selfSigned}, which
-     * is called several times in each handshake. If it throws, the handshake fails.
+     * {@code configured} is for clients of the original protocol. The suppliers are called several times in each
+     * handshake. If one throws, the handshake fails.
      */
-    public DesktopTls(Supplier<ServerCertificate> selfSigned, Optional<ServerCertificate> configured)
+    public DesktopTls(Supplier<ServerCertificate> selfSigned, Supplier<ServerCertificate> configured)
             throws GeneralSecurityException {
         this.context = SSLContext.getInstance("TLS");
-        KeyManager keys =
-                new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, () -> configured.orElseGet(selfSigned)));
+        KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, configured));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);
     }
 

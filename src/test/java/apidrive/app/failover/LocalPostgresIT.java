@@ -33,7 +33,7 @@ import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.piece.desktop.ServerCertificate;
+import apidrive.common.tls.ServerCertificate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

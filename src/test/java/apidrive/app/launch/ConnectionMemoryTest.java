@@ -18,7 +18,7 @@ class ConnectionMemoryTest {
     }
 
     private final List<String> evicted = new ArrayList<>();
-    private final ConnectionMemory memory = new ConnectionMemory(4 * CONNECTION_BYTES);
+    private final ConnectionMemory memory = new ConnectionMemory(4 * CONNECTION_BYTES, CONNECTION_BYTES);
 
     @Test
     void the_largest_address_loses_its_most_silent_connection() {

@@ -54,8 +54,8 @@ class CountedConnectionTest {
     private final class Connections extends HttpConnectionFactory {
         @Override
         public Connection newConnection(Connector connector, EndPoint endPoint) {
-            Connection connection =
-                    new CountedConnection(getHttpConfiguration(), connector, endPoint, new ConnectionMemory());
+            Connection connection = new CountedConnection(getHttpConfiguration(), connector, endPoint,
+                    ConnectionMemory.ofProcess(false));
             connection.addEventListener(new Connection.Listener() {
                 @Override
                 public void onClosed(Connection ended) {

@@ -18,7 +18,7 @@ import java.util.Properties;
 
 import apidrive.app.TestNode;
 import apidrive.app.postgres.EmbeddedDatabase;
-import apidrive.piece.desktop.ServerCertificate;
+import apidrive.common.tls.ServerCertificate;
 import apidrive.testing.Ports;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;

@@ -28,7 +28,7 @@ class FairConnectorTest {
     private final FairQueue queue = new FairQueue(1, 4);
     private final List<String> opened = new CopyOnWriteArrayList<>();
     private final Server server = new Server();
-    private final FairConnector connector = new FairConnector(server, new Connections(), queue);
+    private final FairConnector connector = new FairConnector(server, queue, new Connections());
 
     @BeforeEach
     void start() throws Exception {

@@ -20,7 +20,7 @@ public final class WarProcess implements AutoCloseable {
     /** The options of {@code java} for a process that ends before the optimizing compiler would pay. */
     public static final String QUICK = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m "
             + "-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off";
-    private static final Pattern SERVES = Pattern.compile("API Drive serves at (http://[^ ]*)/\\s");
+    private static final Pattern SERVES = Pattern.compile("API Drive serves at (https?://[^ ]*)/\\s");
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(240);  // several nodes start on few cores
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);

@@ -254,7 +254,7 @@ class NodeConfigTest {
         assertThat(set.urlsFor("other")).hasToString("[ssl://[::1]:8766]");
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
                 Map.of("APIDRIVE_MEMBER_PORT", "8765", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b",
-                        "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
+                        "APIDRIVE_TLS_KEY_FILE", "key.pem"))))
                 .hasMessageContainingAll("ssl://HOST:PORT", "must be set together");
     }
 

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import apidrive.client.Cli;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.tls.ServerCertificate;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreUsage;
 import apidrive.piece.ByteStore;
@@ -61,7 +62,7 @@ class DesktopStoreIT extends ByteStoreContract {
     @BeforeAll
     static void listen() throws Exception {
         certificate = ServerCertificate.derive(bytes(64), "127.0.0.1");
-        DesktopTls tls = new DesktopTls(() -> certificate, Optional.empty());
+        DesktopTls tls = new DesktopTls(() -> certificate, () -> certificate);
         listener = new DesktopListener(MEMBERS);
         listener.listen(new InetSocketAddress("127.0.0.1", PORT), Optional.of(tls));
     }

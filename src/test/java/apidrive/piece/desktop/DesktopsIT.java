@@ -29,6 +29,8 @@ import javax.net.ssl.TrustManagerFactory;
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
+import apidrive.common.config.TlsFiles;
+import apidrive.common.tls.PemFiles;
 import apidrive.common.wire.Document;
 import apidrive.testing.Ports;
 import apidrive.testing.TestAccounts;
@@ -64,8 +66,8 @@ class DesktopsIT {
         DocumentedCommands.run(keys, "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out chain.pem "
                 + "-subj /CN=members -addext subjectAltName=IP:127.0.0.1 2> /dev/null");
         node = TestNode.start(Map.of("member-host", "127.0.0.1", "member-port", "" + PLAIN_PORT,
-                "member-tls-port", "" + TLS_PORT, "member-certificate-file", keys.resolve("chain.pem").toString(),
-                "member-key-file", keys.resolve("key.pem").toString()));
+                "member-tls-port", "" + TLS_PORT, "tls-certificate-file", keys.resolve("chain.pem").toString(),
+                "tls-key-file", keys.resolve("key.pem").toString()));
         allowStores(node, true);
         administrator = TestAccounts.administrator(node);
         ada = invite(administrator, "ada");
@@ -134,16 +136,6 @@ class DesktopsIT {
     }
 
     @Test
-    void refuses_a_key_that_does_not_belong_to_the_certificate() throws Exception {
-        DocumentedCommands.run(folder, "for name in a b; do openssl req -x509 -newkey ec -pkeyopt "
-                + "ec_paramgen_curve:P-256 -nodes -keyout $name.key -out $name.pem -subj /CN=a 2> /dev/null; done");
-
-        assertThat(ServerCertificate.read(folder.resolve("a.pem"), folder.resolve("a.key"))).hasToString("CN=a");
-        assertThatThrownBy(() -> ServerCertificate.read(folder.resolve("a.pem"), folder.resolve("b.key")))
-                .hasMessageContaining("does not belong");
-    }
-
-    @Test
     void no_table_contains_a_guid() throws Exception {
         String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
                 "jwt=" + jwt(ada), DocumentedCommands.blocks("members.md").get(0));
@@ -179,7 +171,7 @@ class DesktopsIT {
         SSLContext before = SSLContext.getDefault();
         SSLContext.setDefault(trustingContext());
         try (TlsTerminator terminator = new TlsTerminator(
-                ServerCertificate.read(keys.resolve("chain.pem"), keys.resolve("key.pem")), PLAIN_PORT);
+                PemFiles.read(new TlsFiles(keys.resolve("chain.pem"), keys.resolve("key.pem"))), PLAIN_PORT);
                 TestDesktop member = TestDesktop.restart(folder, "--server", terminator.url(), "--name", guid)) {
             awaitWorking("behind stunnel");
 

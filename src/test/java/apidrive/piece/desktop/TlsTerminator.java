@@ -5,14 +5,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.util.Optional;
+
+import apidrive.common.tls.ServerCertificate;
 
 /** Does what stunnel does: accepts TLS on a free port, and passes the bytes to a port without TLS. */
 final class TlsTerminator implements AutoCloseable {
     private final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
     TlsTerminator(ServerCertificate certificate, int plainPort) throws IOException, GeneralSecurityException {
-        DesktopTls tls = new DesktopTls(() -> certificate, Optional.empty());
+        DesktopTls tls = new DesktopTls(() -> certificate, () -> certificate);
         new Thread(() -> {
             try {
                 while (true) {

@@ -1,24 +1,18 @@
-package apidrive.piece.desktop;
+package apidrive.common.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Date;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
@@ -53,24 +47,11 @@ import org.bouncycastle.util.Strings;
 
 /** A private key with its certificate chain, which begins with the server's own certificate. */
 public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
-    private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
     private static final byte[] PURPOSE = Strings.toByteArray("apidrive member certificate");
     private static final int SEED_BYTES = 48;  // more than the curve has, so the key has no bias (FIPS 186-5 A.2.1)
     private static final X500Name NAME = new X500Name("CN=API Drive");
     private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");  // RFC 5280 §4.1.2.5
     private static final AlgorithmIdentifier ECDSA = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-
-    /** Reads PEM files: the chain, and an unencrypted RSA or EC key in PKCS #8. */
-    public static ServerCertificate read(Path chainFile, Path keyFile) throws IOException, GeneralSecurityException {
-        List<X509Certificate> chain = parseChain(Files.readAllBytes(chainFile));
-        Matcher pem = PKCS8.matcher(Files.readString(keyFile));
-        if (chain.isEmpty() || !pem.find()) {
-            throw new GeneralSecurityException("the files must contain BEGIN CERTIFICATE and BEGIN PRIVATE KEY");
-        }
-        PrivateKey key = parseKey(Base64.getMimeDecoder().decode(pem.group(1)), chain);
-        requireMatch(key, chain.get(0));
-        return new ServerCertificate(key, chain);
-    }
 
     /**
      * Returns a self-signed P-256 certificate for a host name or IP address. The key depends only on {@code secret},
@@ -95,20 +76,15 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
         return DesktopProtocol.fingerprint(chain.get(0).getPublicKey());
     }
 
+    /** The end of the validity of the server's own certificate. */
+    public Instant expiresAt() {
+        return chain.get(0).getNotAfter().toInstant();
+    }
+
     /** Omits the key. */
     @Override
     public String toString() {
         return chain.get(0).getSubjectX500Principal().toString();
-    }
-
-    private static void requireMatch(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
-        Signature test = Signature.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
-        test.initSign(key);
-        byte[] signature = test.sign();
-        test.initVerify(certificate.getPublicKey());
-        if (!test.verify(signature)) {
-            throw new GeneralSecurityException("the key does not belong to the first certificate");
-        }
     }
 
     private static ECPrivateKeyParameters deriveKey(byte[] secret) {
@@ -139,13 +115,13 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
         return content.generateTBSCertificate();
     }
 
-    private static List<X509Certificate> parseChain(byte[] encoded) throws GeneralSecurityException {
+    static List<X509Certificate> parseChain(byte[] encoded) throws GeneralSecurityException {
         InputStream in = new ByteArrayInputStream(encoded);
         return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                 .map(X509Certificate.class::cast).toList();
     }
 
-    private static PrivateKey parseKey(byte[] pkcs8, List<X509Certificate> chain) throws GeneralSecurityException {
+    static PrivateKey parseKey(byte[] pkcs8, List<X509Certificate> chain) throws GeneralSecurityException {
         return KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm())
                 .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     }

@@ -1,0 +1,95 @@
+package apidrive.app.launch;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import javax.net.ssl.SSLEngine;
+
+import apidrive.common.batch.FairQueue;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.io.ssl.SslHandshakeListener;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+
+/**
+ * A TLS connection whose handshake steps wait in a {@link FairQueue}. A step costs the server milliseconds and a client
+ * almost nothing, so one address could otherwise occupy all threads. A silent client holds no place in the queue.
+ *
+ * <p>Plain HTTP gets an explanation. Rejected: a redirect, which would hide that a client sends its password
+ * unencrypted; and Jetty's protocol detection, during which {@link ConnectionMemory} would not count the connection.
+ */
+final class TlsConnection extends SslConnection {
+    /** The heap that TLS adds to a connection: the engine, and an unfinished record or handshake message. */
+    static final int HEAP_BYTES = 48 * 1024;
+
+    private static final String ADVICE = "This port uses HTTPS. Begin the address with https:// instead of http://\n";
+    private static final String PLAIN_ANSWER = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\n"
+            + "Content-Length: " + ADVICE.length() + "\r\nConnection: close\r\n\r\n" + ADVICE;
+
+    private final FairQueue queue;
+    private final String address;
+    private volatile FairQueue.Ticket latestTicket;
+    private volatile boolean isEstablished;
+    private volatile boolean hasInput;
+
+    TlsConnection(Connector connector, SslContextFactory tls, EndPoint socket, SSLEngine engine, FairQueue queue) {
+        super(connector.getByteBufferPool(), connector.getExecutor(), tls, socket, engine);
+        this.queue = queue;
+        this.address = CountedConnection.addressOf(socket);
+        addHandshakeListener(new SslHandshakeListener() {
+            @Override
+            public void handshakeSucceeded(Event event) {
+                isEstablished = true;
+                leaveQueue();  // this thread may go on with the first request
+            }
+        });
+    }
+
+    @Override
+    public void onFillable() {
+        if (isEstablished) {
+            super.onFillable();
+            return;
+        }
+        FairQueue.Ticket ticket = queue.enter(address);
+        latestTicket = ticket;
+        ticket.admitted().thenAcceptAsync(isAdmitted -> {
+            if (isAdmitted) {
+                super.onFillable();
+            } else {
+                getEndPoint().close();
+            }
+        }, getExecutor()).whenComplete((done, failure) -> ticket.release());
+    }
+
+    @Override
+    public void onClose(Throwable cause) {
+        leaveQueue();
+        super.onClose(cause);
+    }
+
+    @Override
+    protected int networkFill(ByteBuffer input) throws IOException {
+        int count = super.networkFill(input);
+        if (count > 0 && !hasInput) {
+            hasInput = true;
+            if (Character.isUpperCase(input.get(input.position()))) {  // an HTTP method; TLS begins with byte 22
+                BufferUtil.clear(input);
+                getEndPoint().flush(US_ASCII.encode(PLAIN_ANSWER));
+                getEndPoint().shutdownOutput();
+                throw new EofException("plain HTTP on a TLS port");
+            }
+        }
+        return count;
+    }
+
+    private void leaveQueue() {
+        if (latestTicket != null) {
+            latestTicket.release();
+        }
+    }
+}
