@@ -1,7 +1,6 @@
 package apidrive.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -34,7 +33,6 @@ public final class Bench implements Callable<Integer> {
         List<List<Section>> groups;
         try {
             groups = groups(testbed);
-            write("");
         } catch (IllegalArgumentException | IOException e) {
             System.err.println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
@@ -47,37 +45,19 @@ public final class Bench implements Callable<Integer> {
             System.err.println("--only matches no benchmark; --list shows all names");
             return CommandLine.ExitCode.USAGE;
         }
-        StringBuilder report = new StringBuilder(Machine.heading(command, "Chunks of 64 KiB, incompressible, each "
+        System.out.println(Machine.heading(command, "Chunks of 64 KiB, incompressible, each "
                 + "new; PostgreSQL's fsync and the node's digest checks on, nothing else flushes"));
-        System.out.println(report);
         for (List<Section> group : groups) {
             for (Section section : group.stream().filter(this::isWanted).toList()) {
-                String part = section.measure();
-                System.out.println(part);
-                report.append('\n').append(part);
+                System.out.println(section.measure());
             }
             testbed.stopServers();
         }
-        write(report.toString());
         return CommandLine.ExitCode.OK;
     }
 
     private boolean isWanted(Section section) {
         return section.names().stream().anyMatch(plan::wants);
-    }
-
-    /** Writes the report into the file of {@code --write}. An empty report only checks that this is possible. */
-    private void write(String report) throws IOException {
-        if (plan.write() == null) {
-            return;
-        }
-        if (!Files.isWritable(plan.write())) {
-            throw new IOException(plan.write() + " cannot be written");
-        }
-        String written = Report.put(Files.readString(plan.write()), report);
-        if (!report.isEmpty()) {
-            Files.writeString(plan.write(), written);
-        }
     }
 
     /** Returns the sections in groups that share their servers. */

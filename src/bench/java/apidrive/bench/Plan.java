@@ -77,11 +77,6 @@ final class Plan {
     private Path profile;
     @Option(names = "--list", description = "Prints the names of all available benchmarks and exits")
     private boolean list;
-    @Option(names = "--write", arity = "0..1", fallbackValue = "ops/bench/RESULTS.md", paramLabel = "FILE",
-            description = "Also writes the report into this file, between the lines "
-                    + "'<!-- bench -->' and '<!-- /bench -->'. "
-                    + "Without a name: ${FALLBACK-VALUE}")
-    private Path write;
 
     Duration turn() {
         return Duration.ofSeconds(seconds);
@@ -171,10 +166,5 @@ final class Plan {
 
     boolean isList() {
         return list;
-    }
-
-    /** Returns the file for the report; null if it goes only to standard output. */
-    Path write() {
-        return write;
     }
 }
