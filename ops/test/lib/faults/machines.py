@@ -35,7 +35,7 @@ class Machine:
         self.war = war
         self.disk = folder / self.name
         self.data = self.disk / "data"
-        self.directory_data = self.data / "directory/pgdata-15"
+        self.directory_data = self.data / "directory/pgdata-18"
         self.temporary = folder / f"{self.name}.tmp"
         self.log = logs / f"{self.name}.log"
         self.jvm = None  # also None while the JVM is meant to be off

@@ -33,7 +33,7 @@ final class ClusterNode {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(20);
     private static final long POLL_MILLIS = 100;
-    private static final String DATABASE = "pgdata-15";
+    private static final String DATABASE = "pgdata-18";
 
     private final int number;
     private final Path folder;

@@ -19,7 +19,7 @@ final class ServerSetup {
     static final String LOCAL_HOST = "127.0.0.1";
     private static final String DATA_PREFIX = "pgdata-";
     /** The major version of the bundled binaries. Each major version has its own data folder. */
-    private static final int MAJOR = 15;
+    private static final int MAJOR = 18;
     private static final String LOCAL_CLIENTS = "host all all 127.0.0.1/32 scram-sha-256\n";
     /** The superuser cannot connect from another machine. */
     private static final String REMOTE_CLIENTS = """
@@ -28,7 +28,8 @@ final class ServerSetup {
             """;
     /** The function {@code directory.database_history} reads {@code apidrive.is_embedded}. */
     private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
-            + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB -c apidrive.is_embedded=on";
+            + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB -c apidrive.is_embedded=on "
+            + "-c io_method=sync";  // reads by key gain nothing from three more processes
     /** The keepalives end the sessions of a machine that has died within a minute, not after two hours. */
     private static final String EXPOSED_SETTINGS = "-c ssl=on -c ssl_min_protocol_version=TLSv1.3 "
             + "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3";
@@ -142,6 +143,8 @@ final class ServerSetup {
                     "--wal-segsize=" + segmentMib()));
             if (plan.isSmall()) {
                 options.addAll(DIRECTORY_OPTIONS);
+            } else {
+                options.add("--no-data-checksums");  // chunks have hashes; checksums would make reads write WAL
             }
             programs.run("initdb", options.toArray(String[]::new));
         } finally {

@@ -78,7 +78,7 @@ class EmbeddedDirectoryIT {
         Files.writeString(Files.createDirectories(folder.resolve("pgdata-14")).resolve("PG_VERSION"), "14\n");
 
         assertThatThrownBy(() -> EmbeddedDatabase.start(folder)).hasMessageContainingAll("pgdata-14", "backup");
-        assertThat(folder.resolve("pgdata-15")).doesNotExist();
+        assertThat(folder.resolve("pgdata-18")).doesNotExist();
     }
 
     private static Properties address(Path data) throws Exception {

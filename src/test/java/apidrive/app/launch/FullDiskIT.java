@@ -103,7 +103,7 @@ class FullDiskIT {
 
     private static void startsAfterCrashWithoutFreeSpace() throws Exception {
         node.kill();
-        Path pidFile = disk.resolve("data/pgdata-15/postmaster.pid");
+        Path pidFile = disk.resolve("data/pgdata-18/postmaster.pid");
         run("kill", "-QUIT", Files.readAllLines(pidFile).get(0));  // ends without a checkpoint
         soon().until(() -> Files.notExists(pidFile));
         fillDisk();

@@ -62,7 +62,7 @@ class PostgresCrashIT {
             clients.start(url);
             soon().until(() -> clients.acknowledged() >= WRITES_PER_ROUND);
             long refused = clients.count(503);
-            Path settings = Files.writeString(data.resolve("pgdata-15/postgresql.auto.conf"), "not a valid line");
+            Path settings = Files.writeString(data.resolve("pgdata-18/postgresql.auto.conf"), "not a valid line");
             ProcessHandle.of(postmaster(data)).orElseThrow().destroyForcibly();
             soon().until(() -> clients.count(503) > refused);
             int during = clients.acknowledged();

@@ -72,8 +72,8 @@ class TakeOverIT {
         lost.put("kept");
         lost.stop();
         survivor.stop();
-        Path copy = survivor.data.resolve("directory/pgdata-15");
-        Files.move(copy, copy.resolveSibling("pgdata-15.old"));  // as after a crash at the end of a clone
+        Path copy = survivor.data.resolve("directory/pgdata-18");
+        Files.move(copy, copy.resolveSibling("pgdata-18.old"));  // as after a crash at the end of a clone
 
         assertThat(takeOver(survivor, true)).contains("before its last clone", "epoch 2");
 
