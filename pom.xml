@@ -5,7 +5,7 @@
 
   <groupId>apidrive</groupId>
   <artifactId>apidrive</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0-rc.1</version>
   <packaging>war</packaging>
   <name>API Drive</name>
   <description>A distributed hard drive that deploys as a WAR and keeps its chunks in PostgreSQL</description>
@@ -773,6 +773,61 @@
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
+          <!-- Many JARs only name their licence. This library has the standard texts -->
+          <execution>
+            <id>standard-licence-texts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.cyclonedx</groupId>
+                  <artifactId>cyclonedx-core-java</artifactId>
+                  <version>9.0.5</version>
+                </artifactItem>
+              </artifactItems>
+              <includes>%regex[licenses.(0BSD|Apache-2.0|BSD-[23]-Clause|EPL-2.0|ICU|MIT|MIT-0|OpenSSL|PostgreSQL|Zlib).txt]</includes>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>notices-of-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includes>**/LICENSE*,**/NOTICE*</includes>
+              <excludes>**/*.class</excludes>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripVersion>true</stripVersion>
+              <stripType>true</stripType>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/licenses/notices</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.1</version>
+        <executions>
+          <execution>
+            <id>list-of-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <excludedScopes>test</excludedScopes>
+              <failOnMissing>true</failOnMissing>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -817,6 +872,7 @@
                 <descriptor>src/assembly/release.xml</descriptor>
               </descriptors>
               <appendAssemblyId>false</appendAssemblyId>
+              <tarLongFileMode>gnu</tarLongFileMode>
               <attach>false</attach>
             </configuration>
           </execution>
@@ -885,6 +941,20 @@
               <target>
                 <delete dir="${project.build.directory}/jetty"/>
                 <delete dir="${project.build.directory}/${project.build.finalName}/WEB-INF/jetty"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>checksums</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <checksum algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true">
+                  <fileset dir="${project.build.directory}" includes="apidrive.war apidrive.tar.gz apidrive-sbom.json"/>
+                </checksum>
               </target>
             </configuration>
           </execution>

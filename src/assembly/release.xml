@@ -26,8 +26,42 @@
       <source>LICENSE</source>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>CHANGELOG.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>SECURITY.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>CONTRIBUTING.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.build.directory}/apidrive-sbom.json</source>
+      <outputDirectory>target</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/assembly/licenses.md</source>
+      <outputDirectory>licenses</outputDirectory>
+      <destName>README.md</destName>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
+    <fileSet>
+      <directory>${project.build.directory}/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <includes>
+        <include>*.txt</include>
+        <include>**/LICENSE*</include>
+        <include>**/NOTICE*</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
     <fileSet>
       <directory>src/site</directory>
       <includes>

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import apidrive.DocumentedCommands;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,26 @@ class ReleaseIT {
         assertThat(List.of("LICENSE", "README.md", "src/site/markdown/install.md", "ops/systemd/apidrive.properties",
                 "ops/container/Containerfile", "ops/backup/dump"))
                 .allSatisfy(file -> assertThat(folder.resolve("my programs/" + file)).isRegularFile());
+    }
+
+    @Test
+    void the_checksums_match_the_files() throws Exception {
+        assertThat(DocumentedCommands.run(folder, "cd '" + TARGET + "'", "sha256sum --check *.sha256"))
+                .contains("apidrive.war: OK", "apidrive.tar.gz: OK", "apidrive-sbom.json: OK");
+    }
+
+    @Test
+    void the_archive_names_the_licence_of_every_library_in_the_war() throws Exception {
+        DocumentedCommands.run(folder, "tar -xzf '" + TARGET + "/apidrive.tar.gz' --strip-components 1");
+        String list = Files.readString(folder.resolve("licenses/THIRD-PARTY.txt")).replace(':', '-');
+
+        try (ZipFile war = new ZipFile(folder.resolve("target/apidrive.war").toFile())) {
+            assertThat(war.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".jar"))
+                    .map(name -> name.replaceAll(".*/|\\.jar$", "")).filter(name -> !name.startsWith("apidrive-")))
+                    .isNotEmpty().allMatch(list::contains);
+        }
+        assertThat(folder.resolve("licenses/PostgreSQL.txt")).isNotEmptyFile();
+        assertThat(folder.resolve("licenses/notices/tika-core/META-INF/NOTICE")).isNotEmptyFile();
     }
 
     @Test
