@@ -63,3 +63,7 @@ COMMENT ON TABLE apidrive.unreachable_owner IS
 COMMENT ON COLUMN apidrive.unreachable_owner.owner IS
     'The first 8 bytes of the directory''s id, followed by zeros';
 COMMENT ON COLUMN apidrive.unreachable_owner.since IS 'Running time at which it first failed to answer';
+
+CREATE AGGREGATE apidrive.bit_xor(bigint) (SFUNC = int8xor, STYPE = bigint, COMBINEFUNC = int8xor, PARALLEL = SAFE);
+
+COMMENT ON AGGREGATE apidrive.bit_xor(bigint) IS 'The bit_xor of PostgreSQL 14, which 13 lacks; for checksums';

@@ -29,6 +29,7 @@ SET log_statement = 'none';
 SET log_min_duration_statement = -1;
 SET log_min_error_statement = 'panic';
 SET pg_stat_statements.track_utility = off;
+SET password_encryption = 'scram-sha-256';  -- the default of PostgreSQL 13 is md5
 
 SELECT format('CREATE ROLE %I LOGIN', role) FROM (VALUES (:'owner'), (:'runner')) AS wanted (role)
  WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = role) \gexec
@@ -48,3 +49,8 @@ ALTER ROLE :"runner" IN DATABASE :"database" SET idle_in_transaction_session_tim
 ALTER ROLE :"runner" IN DATABASE :"database" SET log_parameter_max_length = 0;    -- parameters are bytes and ids of chunks
 ALTER ROLE :"runner" IN DATABASE :"database" SET log_parameter_max_length_on_error = 0;
 ALTER ROLE :"runner" IN DATABASE :"database" SET client_min_messages = warning;   -- only a warning reveals that no standby has a commit
+
+-- Before PostgreSQL 15, every role could create tables in the schema public.
+\connect :"database"
+REVOKE CREATE ON SCHEMA public FROM PUBLIC;
+GRANT CREATE ON SCHEMA public TO :"owner";

@@ -52,14 +52,16 @@ public final class TestDatabase implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
     private static final String MIGRATED = "apidrive_template";
     private static final String CLOCK = """
-            CREATE OR REPLACE FUNCTION clock.now() RETURNS timestamptz STABLE
-                RETURN pg_catalog.now() + interval '%1$d ms';
-            CREATE OR REPLACE FUNCTION clock.clock_timestamp() RETURNS timestamptz
-                RETURN pg_catalog.clock_timestamp() + interval '%1$d ms'""";
+            CREATE OR REPLACE FUNCTION clock.now() RETURNS timestamptz LANGUAGE sql STABLE
+                AS $$ SELECT pg_catalog.now() + interval '%1$d ms' $$;
+            CREATE OR REPLACE FUNCTION clock.clock_timestamp() RETURNS timestamptz LANGUAGE sql
+                AS $$ SELECT pg_catalog.clock_timestamp() + interval '%1$d ms' $$""";
     private static final Instant BEGIN = Instant.now();
     private static final Lease LEASE = new Lease(Duration.ofDays(30));  // the default
     private static final Map<Instant, String> OPENED = new HashMap<>();
     private static final EmbeddedPostgres SERVER = start(false);
+    /** Bypasses the write-ahead log, which PostgreSQL before 15 always does. */
+    private static final String COPY_FILES = majorVersion() < 15 ? "" : " STRATEGY file_copy";
     private static final Map<String, TestDatabase> BY_URL = new ConcurrentHashMap<>();
     private static EmbeddedPostgres durableServer;
     private static TestDatabase directoryTemplate;
@@ -264,9 +266,13 @@ public final class TestDatabase implements AutoCloseable {
     private static synchronized TestDatabase copyOf(EmbeddedPostgres server, String template) {
         TestDatabase database = new TestDatabase(server, "test_" + COUNT.incrementAndGet());
         execute(server.getPostgresDatabase(),
-                "CREATE DATABASE " + database.name + " TEMPLATE " + template + " STRATEGY file_copy"
-                + " OWNER " + OWNER);  // file_copy bypasses the write-ahead log
+                "CREATE DATABASE " + database.name + " TEMPLATE " + template + " OWNER " + OWNER + COPY_FILES);
         return database;
+    }
+
+    private static int majorVersion() {
+        return new Database(SERVER.getPostgresDatabase())
+                .autocommit(connection -> connection.getMetaData().getDatabaseMajorVersion());
     }
 
     private DataSource source(String user) {

@@ -20,7 +20,8 @@ public final class PinCheck implements Check {
     /** The correct flag and checksum of a chunk; see {@link apidrive.chunk.InventoryEntry#checksum}. */
     private static final String KNOWN = """
             SELECT count(*) > 0 AS is_pinned,
-                   COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint), 0) AS pins
+                   COALESCE(apidrive.bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint),
+                            0) AS pins
               FROM apidrive.pin WHERE chunk = %s""";
     private static final String CHECK = """
             SELECT page.id, (page.is_pinned, page.pins) IS DISTINCT FROM (known.is_pinned, known.pins), known.is_pinned

@@ -29,7 +29,7 @@ final class SummaryQuery {
 
     /** Java sorts the result: with ORDER BY, PostgreSQL sorts all rows before grouping, which takes twice as long. */
     private static final String SUM = """
-            SELECT %1$s AS part, copies, count(*), bit_xor(uuid_hash_extended(id, pins))
+            SELECT %1$s AS part, copies, count(*), apidrive.bit_xor(uuid_hash_extended(id, pins))
               FROM %2$s
              WHERE (is_pinned OR leased_until > ?) AND stored_at NOT BETWEEN ? AND ? AND damaged_at IS NULL
              GROUP BY 1, 2""";

@@ -61,8 +61,8 @@ class PinsTest {
     private static final String WRONG = "SELECT (" + TestDatabase.SLOT_MISMATCH + ")" + """
                  + (SELECT count(*) FROM apidrive.chunk CROSS JOIN LATERAL (
                         SELECT count(*) > 0 AS has_pins,
-                               COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint),
-                                        0) AS checksum
+                               COALESCE(apidrive.bit_xor(
+                                   ('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint), 0) AS checksum
                           FROM apidrive.pin WHERE pin.chunk = chunk.id) AS known
                      WHERE (is_pinned, pins) IS DISTINCT FROM (has_pins, checksum))""";
 
