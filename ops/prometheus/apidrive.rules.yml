@@ -196,14 +196,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} or more chunks have been waiting to be stored at {{ $labels.instance }} for five minutes"
-          action: "PostgreSQL writes more slowly than clients send: check its disk. At STORE_QUEUE (1024) stores are refused."
+          action: "PostgreSQL writes more slowly than clients send: check its disk. At 1,024 waiting chunks, stores are refused."
 
       - alert: ApiDriveRetrieveQueueLong
         expr: min_over_time(apidrive_retrieve_queue{job="apidrive"}[5m]) > 64
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} or more retrievals have been waiting for the database at {{ $labels.instance }} for five minutes"
-          action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
+          action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. Beyond 256, retrievals are refused."
 
       - alert: ApiDriveStoresSlow
         expr: >-
@@ -243,7 +243,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
-          action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and the queues."
+          action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and APIDRIVE_UPLOADS."
 
       # Tolerates ten seconds' worth of writes, whose copies may still be in transit.
       - alert: ApiDriveUnderReplicated

@@ -361,14 +361,14 @@ tests:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
               summary: 300 or more chunks have been waiting to be stored at a for five minutes
-              action: "PostgreSQL writes more slowly than clients send: check its disk. At STORE_QUEUE (1024) stores are refused."
+              action: "PostgreSQL writes more slowly than clients send: check its disk. At 1,024 waiting chunks, stores are refused."
       - eval_time: 15m
         alertname: ApiDriveRetrieveQueueLong
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
               summary: 100 or more retrievals have been waiting for the database at a for five minutes
-              action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
+              action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. Beyond 256, retrievals are refused."
 
   - name: slow stores and retrievals, a quick node, and one that is idle
     interval: 1m
@@ -443,7 +443,7 @@ tests:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
               summary: a uses 95% of its heap
-              action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and the queues.
+              action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and APIDRIVE_UPLOADS.
 
   - name: missing copies with three servers, with a dead server, in transit, and on a single node
     interval: 1m

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.config.Setting;
+import apidrive.common.config.SettingGroup;
 import apidrive.common.problem.Problem;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,16 @@ class DocumentationTest {
         assertThat(DocumentedCommands.page("settings.md").lines()
                 .filter(line -> line.startsWith("| `APIDRIVE_")).toList())
                 .isEqualTo(rows);
+    }
+
+    @Test
+    void each_setting_is_under_the_heading_of_its_group() throws IOException {
+        List<SettingGroup> groups = List.of(SettingGroup.values());
+
+        assertThat(groups).flatMap(SettingGroup::settings).containsExactly(Setting.values());
+        assertThat(DocumentedCommands.page("settings.md")).containsSubsequence(groups.stream()
+                .flatMap(group -> Stream.concat(Stream.of("## " + group.title()),
+                        group.settings().stream().map(setting -> "| `" + setting.environmentKey() + "`"))).toList());
     }
 
     @Test

@@ -4,17 +4,7 @@ import { option } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { card, el, intro } from '../../dom.js';
 
-const PREFIX = 'APIDRIVE_';
 const ORIGINS = { option: 'option', environment: 'environment', file: 'properties file' };
-/** A setting belongs to the first group that matches its key. */
-const GROUPS = [
-  ['Server', /^(CONFIG|DATA|HOST|PORT|ACCESS_LOG|URL|TRUSTED_PROXIES)$/],
-  ['People and access', /^(PUBLIC_ACCESS|REGISTRATION|MASTER_KEY|SMTP|RATE)/],
-  ['Network and copies', /^(ZONE|NETWORK|JOIN|ALLOW|GROUP|WEIGHT|PREFERRED|GOSSIP|HEAL|COPIES|ACK|PARTITIONS|REPAIR)/],
-  ['Database', /^(JDBC|DIRECTORY|DATABASE|POOL|RESTORE)/],
-  ['Protocols', /^(PROTOCOLS|PORT_PROTOCOLS|SOS|DTFC|HIFADHI)/],
-  ['Storage and limits', /./],
-];
 
 export const server = {
   title: 'This server',
@@ -29,8 +19,8 @@ export const server = {
       const found = all.filter((row) => (!checked || isChanged(row))
         && `${row.Key} ${row.Value} ${row.Meaning}`.toLowerCase().includes(text));
       box.replaceChildren(found.length === 0 ? el('p', { class: 'empty' }, 'No setting matches.') : '',
-        ...GROUPS.map(([title]) =>
-          group(title, found.filter((row) => groupOf(row) === title), checked || text !== '')));
+        ...[...new Set(found.map((row) => row.Group))].map((title) =>
+          group(title, found.filter((row) => row.Group === title), checked || text !== '')));
     };
     draw();
     view.replaceChildren(intro('This server reads these settings when it starts, so a change needs a restart.'),
@@ -40,11 +30,9 @@ export const server = {
 
 const isChanged = (row) => row.Origin !== 'default';
 
-const groupOf = (row) => GROUPS.find(([, keys]) => keys.test(row.Key.slice(PREFIX.length)))[0];
-
 function group(title, rows, open) {
   const changed = rows.filter(isChanged).length;
-  return rows.length === 0 ? '' : el('details', { class: 'settings', open },
+  return el('details', { class: 'settings', open },
     el('summary', {}, title, ' ', changed > 0 && el('span', { class: 'pill' }, `${changed} changed`)),
     el('dl', {}, rows.map((row) => el('div', {},
       el('dt', {}, el('code', {}, row.Key)),

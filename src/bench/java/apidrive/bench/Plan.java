@@ -66,7 +66,7 @@ final class Plan {
             description = "The main process of that server, for measuring its CPU time")
     private long foreignPid;
     @Option(names = "--node", paramLabel = "OPTION",
-            description = "An option for every node, such as --node=--store-writers=2")
+            description = "An option for every node, such as --node=--pool=24")
     private List<String> nodeOptions = List.of();
     @Option(names = "--only", defaultValue = "", paramLabel = "REGEX",
             description = "Runs only the benchmarks whose name matches (see --list), and their baselines")

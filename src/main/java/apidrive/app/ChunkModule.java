@@ -1,5 +1,7 @@
 package apidrive.app;
 
+import java.time.Duration;
+
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
@@ -18,6 +20,12 @@ import apidrive.common.sql.Disk;
 
 /** The part of a node that stores chunks in its own database. It knows nothing about peers. */
 final class ChunkModule implements AutoCloseable {
+    private static final int MIN_THREADS = 2;  // even on one core: one works while the other waits for the disk
+    private static final int MAX_WRITERS = 16;  // one for each row of apidrive.slot_shard
+    private static final int WRITE_QUEUE = 1_024;  // chunks: at most 64 MiB of heap
+    private static final Duration MAX_WRITE_WAIT = Duration.ofSeconds(10);
+    private static final int READ_QUEUE = 256;  // retrievals
+
     private final Database database;
     private final Disk disk;
     private final LeaseClock clock;
@@ -75,12 +83,13 @@ final class ChunkModule implements AutoCloseable {
         service.close();
     }
 
+    /** Divides the connections of the pool among writers, readers, and at least one for all other statements. */
     private static ChunkService.Limits limits(NodeConfig config) {
-        NodeConfig.Store writes = config.chunks().store();
-        NodeConfig.Read reads = config.chunks().read();
-        int otherConnections = config.postgres().pool() - writes.writers() - reads.readers();
+        int pool = config.postgres().pool();
+        int writers = Math.min(MAX_WRITERS, Math.max(MIN_THREADS, pool / 4));
+        int readers = Math.min(pool - writers - 1, Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors()));
         long cacheBytes = config.chunks().cacheBytes() * 3 / 4;  // the rest caches chunks from peers
-        return new ChunkService.Limits(writes.writers(), writes.queue(), writes.maxWait(), reads.readers(),
-                otherConnections, reads.queue(), cacheBytes);
+        return new ChunkService.Limits(writers, WRITE_QUEUE, MAX_WRITE_WAIT, readers, pool - writers - readers,
+                READ_QUEUE, cacheBytes);
     }
 }

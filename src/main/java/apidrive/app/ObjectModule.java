@@ -43,6 +43,7 @@ import apidrive.object.write.ObjectWriter;
 /** The part of a node that stores and reads objects of any size, as chunks of the whole network. */
 final class ObjectModule implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final int READ_AHEAD = 16;  // chunks: 1 MiB for each download
     private static final int FETCHES_PER_TRANSFER = 2;  // groups of chunks that are fetched concurrently
 
     private final ExecutorService fetchPool;
@@ -76,12 +77,12 @@ final class ObjectModule implements AutoCloseable {
         ObjectLookup lookup = new ObjectLookup(table, peers);
         this.uploadLimit = new Bulkhead("uploads", limits.uploads());
         this.downloadLimit = new Bulkhead("downloads", limits.downloads());
-        this.readers = source -> new ObjectReader(source, lookup, limits.readAhead(), fetchPool);
+        this.readers = source -> new ObjectReader(source, lookup, READ_AHEAD, fetchPool);
         this.reader = readers.apply(chunks::retrieve);
         this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.maxBytes());
         this.pinner = new ObjectPinner(chunks, limits.maxBytes());
         Uploads uploads = new Uploads(database, chunks, directory,
-                new UploadAppend.LeafSource(chunks, limits.readAhead(), fetchPool), clock,
+                new UploadAppend.LeafSource(chunks, READ_AHEAD, fetchPool), clock,
                 uploadLimit, owners, limits.maxBytes(), limits.uploadLifetime());
         JobLock lock = context.jobLock();
         this.cleanup =

@@ -25,7 +25,6 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
     private static final int DIRECTORY_POOL = 4;
     private static final int VOTERS = 3;
     private static final String CACHE = "16MiB";  // small, because all nodes share one machine
-    private static final String STORE_QUEUE = "256";
     private static final String NETWORK = "demo";
 
     /** Whether there are enough nodes for the drive to go on without any one of them. */
@@ -76,7 +75,6 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         settings.put(Setting.SLOTS, Long.toString(slots));
         settings.put(Setting.POOL, Integer.toString(POOL));
         settings.put(Setting.CACHE_BYTES, CACHE);
-        settings.put(Setting.STORE_QUEUE, STORE_QUEUE);
         return settings;
     }
 

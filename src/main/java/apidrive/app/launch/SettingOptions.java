@@ -1,26 +1,21 @@
 package apidrive.app.launch;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
 import apidrive.common.config.Setting;
+import apidrive.common.config.SettingGroup;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The settings of a node as options of a command. */
 final class SettingOptions {
-    private static final List<Group> GROUPS = List.of(
-            new Group("Basics", "host", "port", "url", "data", "slots", "config", "access-log", "help", "version"),
-            new Group("Database", keys(Setting.JDBC_URL, Setting.POOL)),
-            new Group("Access and e-mail", keys(Setting.PUBLIC_ACCESS, Setting.TRUSTED_PROXIES)),
-            new Group("Network", keys(Setting.NETWORK, Setting.GOSSIP_PERIOD)),
-            new Group("Copies and repair", "copies", "ack", "zone", "partitions", "heal-delay", "repair-rate"),
-            new Group("Limits and other options"),
-            new Group("Protocols of other systems", keys(Setting.PROTOCOLS, Setting.HIFADHI_HOME_PAGE)));
+    private static final List<Group> GROUPS = Stream.concat(
+            Stream.of(SettingGroup.values()).map(SettingOptions::optionsOf), Stream.of(new Group("Other"))).toList();
 
     private SettingOptions() {
     }
@@ -52,7 +47,7 @@ final class SettingOptions {
         }
     }
 
-    private static List<String> keys(Setting first, Setting last) {
-        return EnumSet.range(first, last).stream().map(Setting::key).toList();
+    private static Group optionsOf(SettingGroup group) {
+        return new Group(group.title(), group.settings().stream().map(Setting::key).toList());
     }
 }

@@ -21,10 +21,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import apidrive.common.net.Hosts;
+import apidrive.common.wire.Chunk;
 
 /** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
 public final class ConfigReader {
-    private static final int MIN_READERS = 2;  // even on one core: one reads while the other waits
     private static final Pattern ORIGIN = Pattern.compile("\\*|[a-z][a-z0-9+.-]*://[\\w.:\\[\\]-]+");
     private static final int MIN_PARTITION_BITS = 4;
     private static final int MAX_PARTITION_BITS = 20;
@@ -59,13 +59,7 @@ public final class ConfigReader {
         Path data = values.path(DATA).orElse(Path.of("")).toAbsolutePath().normalize();
         int port = (int) values.number(PORT, 0, MAX_PORT);
         int pool = (int) values.number(POOL, 4, 200);
-        NodeConfig.Store store = new NodeConfig.Store((int) values.number(STORE_WRITERS, 1, 16),
-                (int) values.number(STORE_QUEUE, 64, 65_536),
-                values.duration(STORE_WAIT, Duration.ofMillis(100), Duration.ofMinutes(5)));
-        if (store.writers() > pool - 2) {
-            values.addError(name(STORE_WRITERS) + " must leave two connections of " + name(POOL) + " to retrievals");
-        }
-        long slots = values.number(SLOTS, 0, MAX_SLOTS);
+        long slots = slots();
         NodeConfig.Serve serve = new NodeConfig.Serve(values.text(HOST), port, tls(), values.optionalPath(ACCESS_LOG));
         URI url = url(serve);
         NodeConfig.Postgres postgres = new NodeConfig.Postgres(databases.jdbc(),
@@ -73,7 +67,7 @@ public final class ConfigReader {
                 values.optionalPort(Setting.DIRECTORY_PORT));
         NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
                 values.duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)),
-                values.size(CACHE_BYTES, 1L << 40), store, readers(pool - store.writers() - 1));
+                values.size(CACHE_BYTES, 1L << 40));
         NodeConfig.Directory directory = databases.directory();
         NodeConfig config = new NodeConfig(data, serve, url, values.label(ZONE), postgres, directory, chunks,
                 objects(), protocols.protocols(url, port), protocols.hifadhi(url, port), access(data), clients(),
@@ -82,19 +76,10 @@ public final class ConfigReader {
         return config;
     }
 
-    /** Reads the retrieval limits. The pool has {@code max} connections left for readers. */
-    private NodeConfig.Read readers(int max) {
-        int queue = (int) values.number(READ_QUEUE, 1, 65_536);
-        if (values.text(READERS).isEmpty()) {
-            int processors = Math.max(MIN_READERS, Runtime.getRuntime().availableProcessors());
-            return new NodeConfig.Read(Math.max(1, Math.min(max, processors)), queue);
-        }
-        int readers = (int) values.number(READERS, 1, 64);
-        if (readers > max) {
-            values.addError(name(READERS) + " and " + name(STORE_WRITERS) + " must leave one connection of "
-                    + name(POOL));
-        }
-        return new NodeConfig.Read(readers, queue);
+    /** Reads the capacity, which is a number of slots unless it has a unit. */
+    private long slots() {
+        return values.text(SLOTS).matches("-?\\d*") ? values.number(SLOTS, 0, MAX_SLOTS)
+                : values.size(SLOTS, MAX_SLOTS * Chunk.MAX_BYTES) / Chunk.MAX_BYTES;
     }
 
     private NodeConfig.Clients clients() {
@@ -103,7 +88,6 @@ public final class ConfigReader {
         return new NodeConfig.Clients(share, values.number(RATE_CHUNKS, 0, Long.MAX_VALUE),
                 values.duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)), ranges(TRUSTED_PROXIES),
                 new NodeConfig.Transfers(values.duration(TRANSFER_PAUSE, Duration.ofSeconds(1), Duration.ofDays(1)),
-                        values.number(TRANSFER_RATE, 1, Integer.MAX_VALUE),
                         values.duration(TRANSFER_WAIT, Duration.ZERO, Duration.ofHours(1))));
     }
 
@@ -155,8 +139,7 @@ public final class ConfigReader {
 
     private NodeConfig.Objects objects() {
         long max = values.size(OBJECT_BYTES, MIN_OBJECT, MAX_OBJECT);
-        return new NodeConfig.Objects(max, (int) values.number(READ_AHEAD, 2, 256),
-                (int) values.number(UPLOADS, 1, MAX_TRANSFERS),
+        return new NodeConfig.Objects(max, (int) values.number(UPLOADS, 1, MAX_TRANSFERS),
                 (int) values.number(DOWNLOADS, 1, MAX_TRANSFERS),
                 values.duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
     }

@@ -44,7 +44,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param lifetime   how long a chunk is kept after it was stored or last retrieved
      * @param cacheBytes heap for frequently read chunks
      */
-    public record Chunks(long slots, Duration lifetime, long cacheBytes, Store store, Read read) {
+    public record Chunks(long slots, Duration lifetime, long cacheBytes) {
     }
 
     /**
@@ -61,10 +61,9 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * The limits for slow clients.
      *
-     * @param minBytesPerSecond applies only while other requests wait
-     * @param maxWait           how long a transfer may wait in the queue
+     * @param maxWait how long a transfer may wait in the queue
      */
-    public record Transfers(Duration maxPause, long minBytesPerSecond, Duration maxWait) {
+    public record Transfers(Duration maxPause, Duration maxWait) {
     }
 
     /** An external database and its roles. {@code owner} equals {@code runner} if only one role is set. */
@@ -107,24 +106,15 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
         }
     }
 
-    /** Limits of chunk writes: concurrent transactions, queued chunks, and the time that a chunk may wait. */
-    public record Store(int writers, int queue, Duration maxWait) {
-    }
-
-    /** Limits of chunk reads: concurrent statements and queued retrievals. */
-    public record Read(int readers, int queue) {
-    }
-
     /**
      * Limits of objects.
      *
      * @param maxBytes       maximum size of an object in bytes
-     * @param readAhead      chunks that a download prefetches
      * @param uploads        maximum number of concurrent uploads
      * @param downloads      maximum number of concurrent downloads
      * @param uploadLifetime how long a resumable upload is kept after its last request
      */
-    public record Objects(long maxBytes, int readAhead, int uploads, int downloads, Duration uploadLifetime) {
+    public record Objects(long maxBytes, int uploads, int downloads, Duration uploadLifetime) {
     }
 
     /**

@@ -1,35 +1,45 @@
 package apidrive.common.config;
 
-import java.net.URL;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Every setting, in the order of the table in {@code src/site/markdown/settings.md}. Each has three spellings:
+ * Every setting, by {@link SettingGroup}, as in {@code src/site/markdown/settings.md}. Each has three spellings:
  * {@code APIDRIVE_JDBC_URL} in the environment, {@code jdbc-url} in the properties file and as the command option
  * {@code --jdbc-url}, and {@code apidrive.jdbc-url} as a system property.
  */
 public enum Setting {
-    CONFIG("", "Properties file with settings; empty: DATA/apidrive.properties, if it exists"),
     DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
+    SLOTS("20GiB", "Capacity of this node: a size such as 500GiB or 4TiB, or a number of slots of 64 KiB, up to 10^12"),
     HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
     PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
+    URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT, or https with "
+            + "TLS_CERTIFICATE_FILE"),
     TLS_CERTIFICATE_FILE("", "PEM file with a certificate and its chain, reloaded when it changes; `serve` then uses "
             + "HTTPS on all its HTTP ports, and Cloudstrype's array client gets it on MEMBER_TLS_PORT; empty: HTTP"),
     TLS_KEY_FILE("", "PEM file with the unencrypted private key of TLS_CERTIFICATE_FILE"),
-    ACCESS_LOG("", "File in which `serve` logs each request, without names, ids and query strings; if the name "
-            + "contains yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
-    URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT, or https with "
-            + "TLS_CERTIFICATE_FILE"),
-    ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
-            + "chunk are spread over zones"),
+    TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
     JDBC_URL("", "jdbc:postgresql://… of an external database; empty: JNDI jdbc/apidrive, else an embedded "
             + "PostgreSQL"),
+    JOIN("", "Nodes to join, comma-separated: a token from `apidrive join-token`, or URLs if this node has the key "
+            + "files; empty, or its own URL first: a new node starts a drive"),
+
+    CONFIG("", "Properties file with settings; empty: DATA/apidrive.properties, if it exists"),
+    MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, the same on all full nodes; "
+            + "a new drive creates it; empty: DATA/master.key"),
+    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share; a new drive creates it; empty: "
+            + "DATA/network.key"),
+    ACCESS_LOG("", "File in which `serve` logs each request, without names, ids and query strings; if the name "
+            + "contains yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
+
     JDBC_USER("apidrive", "Role that the node runs as"),
     JDBC_PASSWORD_FILE("", "File with the password of JDBC_USER"),
     JDBC_OWNER("", "Role that owns the tables and migrates them; empty: the role that the node runs as"),
     JDBC_OWNER_PASSWORD_FILE("", "File with the password of JDBC_OWNER"),
+    POOL("12", "Connections to the node's database, 4 to 200; a quarter of them, but 2 to 16, store chunks"),
+    DATABASE_WAIT("30s", "How long `serve` waits for the database when it starts, 0s to 1h; in Tomcat "
+            + "and Jetty the node waits without limit"),
     DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory's database, the same on all full nodes; list all "
             + "hosts of a cluster; empty: this node's own database"),
     DIRECTORY_JDBC_USER("apidrive", "Role that the node uses in the directory's database"),
@@ -42,30 +52,64 @@ public enum Setting {
             + "empty: PORT + 10000, or any free port if that is taken"),
     DIRECTORY_POOL("8", "Connections to the directory, 2 to 200, plus one for heartbeats; a directory in the node's "
             + "own database uses POOL"),
+
+    PUBLIC_ACCESS("", "What clients may do without signing in, in all protocols: write (add and read public "
+            + "files), read, or none; shared links always work; empty: as chosen on the admin page, at first write"),
+    REGISTRATION("", "Whether people can create their own accounts, without an invitation; empty: as chosen on the "
+            + "admin page, at first false"),
+    CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
+            + "or * for all; any origin may read public files"),
+    SMTP_URL("", "Mail server for invitations and other e-mails: smtps://USER@HOST:465, or "
+            + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
+    SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
+    SMTP_FROM("", "Sender address of outgoing e-mails"),
+
+    COPIES("3", "Copies of a chunk in the network, if the client does not ask for another number, 1 to 8"),
+    ACK("2", "Copies that must be on disk before a write is answered, 1 to 8 or all; fewer if the network has "
+            + "fewer nodes"),
+    ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
+            + "chunk are spread over zones"),
+    WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
+            + "none, up to 10^12; empty: SLOTS"),
+    HEAL_DELAY("10m", "How long a node may be unreachable before others replace its copies, 1s to 7d"),
+    REPAIR_RATE("32MiB",
+            "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises"),
     RESTORE_WINDOW("2d", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
             + "restored, 0s to 366d; shorter when less than 5 % of the slots are free"),
-    STORE_REPAIR_DELAY("12h", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
-            + "in other stores, 1s to 30d"),
-    DATABASE_WAIT("30s", "How long `serve` waits for the database when it starts, 0s to 1h; in Tomcat "
-            + "and Jetty the node waits without limit"),
-    POOL("12", "Database connections, 4 to 200"),
-    SLOTS("327680", "Capacity in slots of 64 KiB, 0 to 10^12; the default is 20 GiB"),
-    LIFETIME("30d", "How long an individually stored chunk is kept after it was stored or last "
-            + "retrieved, 1m to 3650d"),
-    CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
-    STORE_WRITERS("3", "Transactions that store chunks at the same time, 1 to 16, at most POOL − 2"),
-    STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; further requests get 503"),
-    STORE_WAIT("10s", "How long a chunk may wait to be stored before the answer is 503, 100ms to 5m"),
-    READERS("", "Concurrent statements that read chunks, 1 to 64; each serves up to 16 retrievals; empty: one per "
-            + "processor, at least 2"),
-    READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; further requests get 503"),
+
+    NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
+            + "are refused"),
+    JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "
+            + "changes"),
+    OPEN_NETWORK("false", "Whether any node may join without a key; each node then has its own files, folders and "
+            + "accounts"),
+    ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "
+            + "in a closed network"),
+    GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),
+    PREFERRED("false", "Whether clients should ask this node before others"),
+    GOSSIP_PERIOD("2s", "How often this node probes a peer, 50ms to 1m; the same on all nodes"),
+    PARTITIONS("1024", "Number of partitions of the id space, which are assigned to nodes: a power of two from 16 "
+            + "to 1048576; the same on all nodes"),
+
     OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
-    READ_AHEAD("16", "Chunks that a download fetches in advance, 2 to 256"),
     UPLOADS("32", "Concurrent uploads of files and objects, 1 to 10000; each uses a server thread and up to 3 MiB of "
             + "heap; further requests wait"),
     DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
             + "requests wait"),
+    TRANSFER_PAUSE("10m", "How long a client may pause in an upload or download, 1s to 1d; "
+            + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
+    TRANSFER_WAIT("1m", "How long a request waits in a queue before it gets 503, 0s to 1h; "
+            + "requests other than transfers wait for at least 5 seconds"),
     UPLOAD_LIFETIME("1d", "How long a resumable upload is kept after its last request, 1s to 366d"),
+    CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
+    ANONYMOUS_SHARE("10", "Percent of the capacity for all clients that have not signed in, 1 to 100; one address "
+            + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "
+            + "limits"),
+    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
+    RATE_PERIOD("1d", "Period of RATE_CHUNKS, 1s to 366d"),
+    LIFETIME("30d", "How long an individually stored chunk is kept after it was stored or last "
+            + "retrieved, 1m to 3650d"),
+
     PROTOCOLS("", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: dav, sync, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, "
             + "cloudstrype (or cloudstrype-auth, cloudstrype-files); or none; empty: dav, sync, s3 and those chosen "
@@ -78,6 +122,31 @@ public enum Setting {
             + "creates the account s3, and makes a new drive private"),
     S3_SECRET_KEY("", "Secret of that key: 8 to 128 characters, and long and random if strangers can reach the node"),
     S3_BUCKETS("", "Buckets to create for that key, comma-separated"),
+
+    STORE_REPAIR_DELAY("12h", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
+            + "in other stores, 1s to 30d"),
+    MEMBER_TLS_PORT("", "Port to which desktop members connect with TLS, usually 8766; empty: none"),
+    MEMBER_PORT("", "Port to which Cloudstrype's array client connects without TLS, usually 8765; empty: none"),
+    MEMBER_HOST("0.0.0.0", "Address that MEMBER_TLS_PORT and MEMBER_PORT listen on"),
+    MEMBER_URLS("", "Addresses at which desktop members reach this node, such as ssl://a.example.org:8766, "
+            + "comma-separated; empty: its ports on the host of URL"),
+    ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds and webhooks with loopback and private addresses, or "
+            + "without TLS; they can then make this node send requests to its own network"),
+    DROPBOX_CLIENT_ID("", "Client id of your app at Dropbox; empty: Dropbox is not offered"),
+    DROPBOX_CLIENT_SECRET("", "Client secret of that app"),
+    DROPBOX_URLS("", "Other addresses than the usual ones, comma-separated: authorize=URL, token=URL, api=URL, "
+            + "content=URL"),
+    ONEDRIVE_CLIENT_ID("", "Client id of your app at OneDrive; empty: OneDrive is not offered"),
+    ONEDRIVE_CLIENT_SECRET("", "Client secret of that app"),
+    ONEDRIVE_URLS("", "Other addresses of OneDrive, written like DROPBOX_URLS"),
+    ONEDRIVE_SCOPE("", "OAuth scope that users grant; empty: offline_access User.Read Files.ReadWrite.AppFolder"),
+    GOOGLE_CLIENT_ID("", "Client id of your app at Google Drive; empty: Google Drive is not offered"),
+    GOOGLE_CLIENT_SECRET("", "Client secret of that app"),
+    GOOGLE_URLS("", "Other addresses of Google Drive, written like DROPBOX_URLS"),
+    BOX_CLIENT_ID("", "Client id of your app at Box; empty: Box is not offered"),
+    BOX_CLIENT_SECRET("", "Client secret of that app"),
+    BOX_URLS("", "Other addresses of Box, written like DROPBOX_URLS"),
+
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
     DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; health checks, dtfc servers and "
             + "requests from this machine are exempt"),
@@ -101,77 +170,7 @@ public enum Setting {
     HIFADHI_CACHE_LIMIT("40", "GiB reserved for caching files from other Hifadhi instances, 0 to 1000000; at most a "
             + "quarter of the capacity is used"),
     HIFADHI_HOME_PAGE("false", "Whether / shows Hifadhi's landing page; the web page of the drive is then at "
-            + "/index.html"),
-    MEMBER_TLS_PORT("", "Port to which desktop members connect with TLS, usually 8766; empty: none"),
-    MEMBER_PORT("", "Port to which Cloudstrype's array client connects without TLS, usually 8765; empty: none"),
-    MEMBER_HOST("0.0.0.0", "Address that MEMBER_TLS_PORT and MEMBER_PORT listen on"),
-    MEMBER_URLS("", "Addresses at which desktop members reach this node, such as ssl://a.example.org:8766, "
-            + "comma-separated; empty: its ports on the host of URL"),
-    PUBLIC_ACCESS("", "What clients may do without signing in, in all protocols: write (add and read public "
-            + "files), read, or none; shared links always work; empty: as chosen on the admin page, at first write"),
-    CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
-            + "or * for all; any origin may read public files"),
-    REGISTRATION("", "Whether people can create their own accounts, without an invitation; empty: as chosen on the "
-            + "admin page, at first false"),
-    MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, the same on all full nodes; "
-            + "a new drive creates it; empty: DATA/master.key"),
-    SMTP_URL("", "Mail server for invitations and other e-mails: smtps://USER@HOST:465, or "
-            + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
-    SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
-    SMTP_FROM("", "Sender address of outgoing e-mails"),
-    ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds and webhooks with loopback and private addresses, or "
-            + "without TLS; they can then make this node send requests to its own network"),
-    DROPBOX_CLIENT_ID("", "Client id of your app at Dropbox; empty: Dropbox is not offered"),
-    DROPBOX_CLIENT_SECRET("", "Client secret of that app"),
-    DROPBOX_URLS("", "Other addresses than the usual ones, comma-separated: authorize=URL, token=URL, api=URL, "
-            + "content=URL"),
-    ONEDRIVE_CLIENT_ID("", "Client id of your app at OneDrive; empty: OneDrive is not offered"),
-    ONEDRIVE_CLIENT_SECRET("", "Client secret of that app"),
-    ONEDRIVE_URLS("", "Other addresses of OneDrive, written like DROPBOX_URLS"),
-    ONEDRIVE_SCOPE("", "OAuth scope that users grant; empty: offline_access User.Read Files.ReadWrite.AppFolder"),
-    GOOGLE_CLIENT_ID("", "Client id of your app at Google Drive; empty: Google Drive is not offered"),
-    GOOGLE_CLIENT_SECRET("", "Client secret of that app"),
-    GOOGLE_URLS("", "Other addresses of Google Drive, written like DROPBOX_URLS"),
-    BOX_CLIENT_ID("", "Client id of your app at Box; empty: Box is not offered"),
-    BOX_CLIENT_SECRET("", "Client secret of that app"),
-    BOX_URLS("", "Other addresses of Box, written like DROPBOX_URLS"),
-    ANONYMOUS_SHARE("10", "Percent of the capacity for all clients that have not signed in, 1 to 100; one address "
-            + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "
-            + "limits"),
-    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
-    RATE_PERIOD("1d", "Period of RATE_CHUNKS, 1s to 366d"),
-    TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
-    TRANSFER_PAUSE("10m", "How long a client may pause in an upload or download, 1s to 1d; "
-            + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
-    TRANSFER_RATE("8192", "Bytes per second below which a transfer is ended "
-            + "if other transfers are waiting"),
-    TRANSFER_WAIT("1m", "How long a request waits in a queue before it gets 503, 0s to 1h; "
-            + "requests other than transfers wait for at least 5 seconds"),
-    NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
-            + "are refused"),
-    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share; a new drive creates it; empty: "
-            + "DATA/network.key"),
-    OPEN_NETWORK("false", "Whether any node may join without a key; each node then has its own files, folders and "
-            + "accounts"),
-    JOIN("", "Nodes to join, comma-separated: a token from `apidrive join-token`, or URLs if this node has the key "
-            + "files; empty, or its own URL first: a new node starts a drive"),
-    JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "
-            + "changes"),
-    ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "
-            + "in a closed network"),
-    GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),
-    WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
-            + "none, up to 10^12; empty: SLOTS"),
-    PREFERRED("false", "Whether clients should ask this node before others"),
-    GOSSIP_PERIOD("2s", "How often this node probes a peer, 50ms to 1m; the same on all nodes"),
-    HEAL_DELAY("10m", "How long a node may be unreachable before others replace its copies, 1s to 7d"),
-    COPIES("3", "Copies of a chunk in the network, if the client does not ask for another number, 1 to 8"),
-    ACK("2", "Copies that must be on disk before a write is answered, 1 to 8 or all; fewer if the network has "
-            + "fewer nodes"),
-    PARTITIONS("1024", "Number of partitions of the id space, which are assigned to nodes: a power of two from 16 "
-            + "to 1048576; the same on all nodes"),
-    REPAIR_RATE("32MiB",
-            "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises");
+            + "/index.html");
 
     private static final String ENVIRONMENT_PREFIX = "APIDRIVE_";
     private static final String PROPERTY_PREFIX = "apidrive.";

@@ -30,7 +30,7 @@ final class SettingValues {
     static final int MAX_PORT = 65_535;
     static final int MAX_COPIES = 8;
     static final int MAX_TRANSFERS = 10_000;
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB)?");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB|TiB)?");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final int PASSWORD_FILE_MAX_BYTES = 4_096;
 
@@ -84,14 +84,15 @@ final class SettingValues {
             int shift = matcher.group(2) == null ? 0 : switch (matcher.group(2)) {
                 case "KiB" -> 10;
                 case "MiB" -> 20;
-                default -> 30;
+                case "GiB" -> 30;
+                default -> 40;
             };
             long number = Long.parseLong(matcher.group(1));
             if (number <= max >> shift) {
                 return number << shift;
             }
         }
-        return reject(setting, "must be bytes, or a number with KiB, MiB or GiB, up to " + max + " bytes", 0L);
+        return reject(setting, "must be a whole number with KiB, MiB, GiB or TiB, up to " + max + " bytes", 0L);
     }
 
     Duration duration(Setting setting, Duration min, Duration max) {

@@ -62,7 +62,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final FilterChain route;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
-    private final Pace pace;
+    private final Pace pace = new Pace();
     private final RequestBody in;
     private final ResponseBody out;
     private final BlockingRequest request;
@@ -88,7 +88,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
-        this.pace = new Pace(shared.limits().minBytesPerSecond());
         this.in = new RequestBody(this, request, response, pace);
         this.out = new ResponseBody(this, response.getOutputStream(), pace);
         this.request = new BlockingRequest(request, in);

@@ -7,15 +7,12 @@ import java.util.concurrent.TimeUnit;
 final class Pace {
     /** How far a client can get ahead of the minimum rate. Socket buffers make even a steady client look uneven. */
     private static final long MAX_LEAD_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** Applies only while other requests wait. */
+    private static final long MIN_BYTES_PER_SECOND = 8_192;
 
-    private final long minBytesPerSecond;
     private boolean isWaiting;
     private long waitingSince;
     private long lagNanos;
-
-    Pace(long minBytesPerSecond) {
-        this.minBytesPerSecond = minBytesPerSecond;
-    }
 
     synchronized void startWaiting() {
         if (!isWaiting) {
@@ -31,7 +28,7 @@ final class Pace {
 
     synchronized void transferred(int bytes) {
         stopWaiting();
-        lagNanos = Math.max(-MAX_LEAD_NANOS, lagNanos - TimeUnit.SECONDS.toNanos(bytes) / minBytesPerSecond);
+        lagNanos = Math.max(-MAX_LEAD_NANOS, lagNanos - TimeUnit.SECONDS.toNanos(bytes) / MIN_BYTES_PER_SECOND);
     }
 
     /** The length of the current wait. */

@@ -106,7 +106,7 @@ class LimitsTest {
 
     @Test
     void slow_or_aborted_uploads_hold_no_connection_and_store_nothing() throws IOException {
-        try (TestNode node = TestNode.start(Map.of("pool", "4", "store-writers", "2"))) {
+        try (TestNode node = TestNode.start(Map.of("pool", "4"))) {
             TestClient caller = TestClient.of(node);
             List<Socket> slow = new ArrayList<>();
             for (int i = 0; i < 50; i++) {

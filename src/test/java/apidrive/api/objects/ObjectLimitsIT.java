@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Limits on object size, stores per address and concurrent transfers; and behaviour under load. */
 class ObjectLimitsIT {
     private static final String PATH = "/api/drive/object";
-    private static final int CLIENTS = 8;
+    private static final int CLIENTS = 40;  // their uploads have more chunks in flight than the queue holds
 
     @Test
     void limits_object_size_with_or_without_content_length() {
@@ -102,7 +103,7 @@ class ObjectLimitsIT {
         long size = 96 << 20;
         AtomicLong sent = new AtomicLong();
         ExecutorService thread = Executors.newSingleThreadExecutor();
-        try (TestNode node = TestNode.start(Map.of("store-queue", "4096"));
+        try (TestNode node = TestNode.start();
              Connection connection = node.database().superuser().getConnection();
                      Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
@@ -128,17 +129,28 @@ class ObjectLimitsIT {
     }
 
     @Test
-    void concurrent_stores_wait_for_a_short_queue() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("store-queue", "64"))) {
+    void concurrent_stores_wait_while_the_queue_is_full() throws Exception {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        try (TestNode node = TestNode.start(Map.of("uploads", "100"));
+             Connection connection = node.database().superuser().getConnection()) {
             TestClient web = TestClient.of(node);
-            assertThat(runConcurrently(number -> web.put(PATH, random(4_000_000 + number)).status()))
-                    .containsOnly(201);
+            connection.setAutoCommit(false);
+            Sql.run(connection, "LOCK TABLE apidrive.chunk IN EXCLUSIVE MODE");
+            Future<List<Integer>> statuses = thread.submit(
+                    () -> runConcurrently(number -> web.put(PATH, random(2_200_000 + number)).status()));
+
+            Awaitility.await().until(() -> web.get("/metrics").text().contains("apidrive_store_queue 1024"));
+            connection.rollback();
+
+            assertThat(statuses.get()).containsOnly(201);
+        } finally {
+            thread.shutdownNow();
         }
     }
 
     @Test
     void concurrent_reads_are_refused_early_or_served_completely() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("read-queue", "1", "readers", "1", "cache-bytes", "0"))) {
+        try (TestNode node = TestNode.start(Map.of("pool", "4", "cache-bytes", "0"))) {
             TestClient web = TestClient.of(node);
             byte[] data = random(3_000_000);
             String path = PATH + "/" + storeObject(web, data);

@@ -16,8 +16,8 @@ class ProgramTest {
         assertThat(output(folder, "help")).containsSubsequence("  cp ", "Server:", "  serve ", "Network:", "  join ",
                 "Repair:", "  fsck ", "Chunks and manifests", "  put ", "  verify ", "Other:", "  version ");
         assertThat(output(folder, "help", "serve")).startsWith("Usage: apidrive serve [OPTIONS]")
-                .containsSubsequence("Basics:", "--port=", "--data=", "Database:", "--jdbc-url=", "Network:",
-                        "--join=", "Protocols of other systems:", "--dtfc-couchdb=");
+                .containsSubsequence("Basics:", "--data=", "--port=", "--join=", "Database:", "--jdbc-user=",
+                        "Older systems:", "--dtfc-couchdb=");
         assertThat(output(folder, "help", "get"))
                 .containsSubsequence("Options:", "--out=", "Connection:", "--timeout=", "Output:", "--json");
     }

@@ -20,6 +20,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeConfigTest {
     @TempDir
@@ -47,10 +49,7 @@ class NodeConfigTest {
         assertThat(config.chunks().slots()).isEqualTo(327_680);
         assertThat(config.chunks().lifetime()).isEqualTo(Duration.ofDays(30));
         assertThat(config.chunks().cacheBytes()).isEqualTo(64L << 20);
-        assertThat(config.chunks().store()).isEqualTo(new NodeConfig.Store(3, 1_024, Duration.ofSeconds(10)));
-        assertThat(config.chunks().read().queue()).isEqualTo(256);
-        assertThat(config.chunks().read().readers()).isBetween(2, 7);
-        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 16, 32, 64, Duration.ofDays(1)));
+        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 32, 64, Duration.ofDays(1)));
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
                 Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(), Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
@@ -150,17 +149,24 @@ class NodeConfigTest {
                 .network().repairRate()).isEqualTo(65_536);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, 1000", "1MiB, 16", "100KiB, 1", "500 GiB, 8192000", "4TiB, 67108864"})
+    void the_capacity_is_a_size_or_a_number_of_slots(String text, long slots) {
+        assertThat(ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_SLOTS", text))).chunks().slots())
+                .isEqualTo(slots);
+    }
+
     @Test
     void validates_the_ranges_of_object_limits() {
         NodeConfig config =
-                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD",
-                "2", "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "1s")));
-        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 2, 1, 2, Duration.ofSeconds(1)));
+                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB",
+                "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "1s")));
+        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 1, 2, Duration.ofSeconds(1)));
 
         assertThatThrownBy(() ->
-                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD",
-                "1", "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
+                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB",
+                "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(1));
     }

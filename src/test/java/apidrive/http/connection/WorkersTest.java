@@ -23,7 +23,7 @@ class WorkersTest {
 
     private final List<Runnable> started = new ArrayList<>();
     private final Workers workers =
-            new Workers(started::add, new NodeConfig.Objects(1, 1, 32, 10_000, Duration.ZERO), HEAP_BYTES);
+            new Workers(started::add, new NodeConfig.Objects(1, 32, 10_000, Duration.ZERO), HEAP_BYTES);
     private final List<Request> flood = Stream.generate(() -> new Request("a")).limit(1_000).toList();
     private int turns;
 
@@ -124,7 +124,7 @@ class WorkersTest {
 
     /** Each route gives up its turn, and stays on the stack while the next request arrives. */
     private static int countWaitingRoutes(int bodyBytes) {
-        Workers workers = new Workers(Runnable::run, new NodeConfig.Objects(1, 1, 32, 64, Duration.ZERO), HEAP_BYTES);
+        Workers workers = new Workers(Runnable::run, new NodeConfig.Objects(1, 32, 64, Duration.ZERO), HEAP_BYTES);
         AtomicInteger waiting = new AtomicInteger();
         AtomicBoolean isFull = new AtomicBoolean();
         Runnable[] route = new Runnable[1];

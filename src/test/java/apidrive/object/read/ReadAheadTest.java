@@ -68,6 +68,17 @@ class ReadAheadTest {
     }
 
     @Test
+    void tries_again_while_the_queue_of_retrievals_is_full() {
+        ReadAhead delayed = new ReadAhead(ids -> {
+            refusal = fetched.size() < 2 ? Problem.BUSY : null;
+            return retrieve(ids);
+        }, all(), MAX_AHEAD, scheduled::add);
+
+        assertThat(delayed.next().data()).isEqualTo(chunks.get(0).data());
+        assertThat(fetched).containsExactly(1, 1, 1);
+    }
+
+    @Test
     void another_chunk_in_place_of_a_leaf_is_refused() {
         Chunk other = chunks.get(1);
         Map<ChunkId, GetResult> answer = Map.of(chunks.get(0).id(),

@@ -11,6 +11,7 @@ import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.ServerState;
 import apidrive.common.config.Setting;
+import apidrive.common.config.SettingGroup;
 import apidrive.common.config.Settings;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -70,9 +71,14 @@ public final class NodeAdminResource {
     @GET
     @Path("settings")
     public List<Document> settings() {
-        return Arrays.stream(Setting.values()).map(setting -> new Document().with("Key", setting.environmentKey())
+        return Arrays.stream(SettingGroup.values())
+                .flatMap(group -> group.settings().stream().map(setting -> describe(setting, group))).toList();
+    }
+
+    private Document describe(Setting setting, SettingGroup group) {
+        return new Document().with("Key", setting.environmentKey()).with("Group", group.title())
                 .with("Value", settings.redactedText(setting)).with("Default", setting.defaultValue())
                 .with("Origin", settings.value(setting).origin().name().toLowerCase(Locale.ROOT))
-                .with("Meaning", setting.meaning())).toList();
+                .with("Meaning", setting.meaning());
     }
 }
