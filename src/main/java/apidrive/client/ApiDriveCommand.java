@@ -145,7 +145,7 @@ public final class ApiDriveCommand {
         codes.put(" " + ExitCode.FAILED, "failed");
         codes.put(" " + ExitCode.USAGE, "the command line is wrong");
         codes.put(" " + ExitCode.INCOMPLETE, "not everything is done; run the same command again");
-        codes.put(" " + ExitCode.COPIES_MISSING, "a chunk has fewer live copies than requested, or none to renew");
+        codes.put(" " + ExitCode.COPIES_MISSING, "copies or bytes are missing, or status has a warning");
         return codes;
     }
 }

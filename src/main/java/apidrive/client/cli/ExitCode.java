@@ -7,7 +7,7 @@ public final class ExitCode {
     public static final int USAGE = 2;
     /** The work is incomplete; running the same command again resumes it. */
     public static final int INCOMPLETE = 3;
-    /** A chunk has fewer live copies than requested, or no copy is left to renew. */
+    /** Copies or bytes are missing, or {@code status} has a warning. */
     public static final int COPIES_MISSING = 4;
 
     private ExitCode() {
