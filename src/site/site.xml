@@ -33,6 +33,8 @@
       <item name="Encrypted spaces" href="encryption.html"/>
       <item name="Encryption format" href="encryption-format.html"/>
       <item name="Deleted files" href="deletion.html"/>
+      <item name="Rewind" href="rewind.html"/>
+      <item name="Search" href="search.html"/>
     </menu>
     <menu name="Run a node">
       <item name="Install" href="install.html"/>
@@ -61,6 +63,7 @@
       <item name="Native API" href="api.html"/>
       <item name="Files" href="files.html"/>
       <item name="Objects" href="objects.html"/>
+      <item name="Webhooks" href="webhooks.html"/>
     </menu>
     <menu name="Use an older client">
       <item name="Protocols" href="protocols.html"/>
