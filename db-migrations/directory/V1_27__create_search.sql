@@ -117,3 +117,12 @@ COMMENT ON COLUMN directory.text_file.format IS
     'PDF, HTML, OFFICE or PLAIN: how it was parsed, which its name decides';
 COMMENT ON COLUMN directory.text_file.words IS 'The words of the text, normalized like search_name.name';
 COMMENT ON COLUMN directory.text_file.text IS 'The text, for passages; null: the file is damaged or has no text';
+
+CREATE FUNCTION directory.rebuild_word_index() RETURNS void
+LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '15s' AS $$
+    REINDEX INDEX directory.text_file_by_word
+$$;
+
+REVOKE ALL ON FUNCTION directory.rebuild_word_index() FROM PUBLIC;
+
+COMMENT ON FUNCTION directory.rebuild_word_index() IS 'Removes the words of deleted documents from the index of words';

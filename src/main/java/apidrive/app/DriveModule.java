@@ -71,6 +71,7 @@ import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.VersionLocks;
 import apidrive.directory.search.index.TextIndex;
 import apidrive.directory.search.index.TextSpacesJob;
+import apidrive.directory.search.index.WordIndexJob;
 import apidrive.directory.share.EndedSharesJob;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
@@ -177,6 +178,7 @@ final class DriveModule implements AutoCloseable {
                 capacity::ifComplete)));
         jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new TextSpacesJob(lock.database())));
+        jobs.add(lock.guard(new WordIndexJob(lock.database())));
         jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, context.disk())));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));

@@ -1,0 +1,45 @@
+package apidrive.directory.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Instant;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.search.index.WordIndexJob;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.Test;
+
+class WordIndexJobTest {
+    private static final String SIZE = "SELECT pg_relation_size('directory.text_file_by_word')";
+    private static final String FILE = "SELECT pg_relation_filenode('directory.text_file_by_word')";
+    /** Adds 30 documents, each with 10,000 words of its own. */
+    private static final String FILL = """
+            INSERT INTO directory.text_file (space, entry, bytes, tag, format, text, words)
+            SELECT 1, word / 10000, 1000000, '', 'PLAIN', '', array_to_tsvector(array_agg(md5(word::text)))
+              FROM generate_series(0, 299999) AS word GROUP BY 2;
+            INSERT INTO directory.text_space (space, bytes) VALUES (1, 30000000)""";
+
+    @Test
+    void rebuilds_the_index_only_after_most_documents_are_gone() {
+        try (TestDatabase database = TestDatabase.migrated()) {
+            WordIndexJob job = new WordIndexJob(new Database(database.runner()));
+            database.execute(FILL);
+            long fullSize = database.number(SIZE);
+            long file = database.number(FILE);
+
+            job.step(Instant.EPOCH);
+            assertThat(database.number(FILE)).isEqualTo(file);
+
+            database.execute("DELETE FROM directory.text_file WHERE entry > 0");
+            database.execute("UPDATE directory.text_space SET bytes = 1000000");
+            database.execute("VACUUM directory.text_file");
+            assertThat(database.number(SIZE)).isGreaterThanOrEqualTo(fullSize);
+
+            await().untilAsserted(() -> {  // a snapshot of autovacuum can keep the deleted rows in one rebuild
+                job.step(Instant.EPOCH);
+                assertThat(database.number(SIZE)).isLessThan(fullSize / 10);
+            });
+        }
+    }
+}
