@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import apidrive.api.pages.Section.Passage;
 
@@ -22,6 +23,8 @@ final class DocumentationSearch {
     /** What a word adds to the score if it is in the heading, or in the page's title; a passage adds at most 1. */
     private static final double IN_HEADING = 4;
     private static final double IN_TITLE = 2;
+    /** How many times the best passage counts in a section that defines what the query names. */
+    private static final double DEFINITION = 2;
     /** The first pages of the index are those for people, and score higher by up to this fraction. */
     private static final double FIRST_PAGE = 0.5;
     private static final List<Section> SECTIONS = Section.readAll();
@@ -71,7 +74,15 @@ final class DocumentationSearch {
         Passage best = section.passages().stream().max(Comparator.comparingDouble(passage -> weight(passage, words)))
                 .orElse(Passage.of(""));
         double score = words.stream().mapToDouble(word -> word.weight() * score(section, word.stem())).sum();
-        return new Hit(section, best.text(), factor * (score + weight(best, words)));
+        boolean isDefinition = section.passages().stream().anyMatch(passage -> defines(passage, words));
+        return new Hit(section, best.text(), factor * (score + weight(best, words) * (isDefinition ? DEFINITION : 1)));
+    }
+
+    /** A passage that begins with a name of several words, such as the row of a setting, usually defines it. */
+    private static boolean defines(Passage passage, List<Word> words) {
+        String[] first = passage.words().strip().split(" ", words.size() + 1);
+        return words.size() > 1 && first.length >= words.size()
+                && IntStream.range(0, words.size()).allMatch(i -> first[i].startsWith(words.get(i).stem()));
     }
 
     private static double score(Section section, String stem) {
