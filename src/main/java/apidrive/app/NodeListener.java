@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
+import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Futures;
@@ -122,8 +123,21 @@ public final class NodeListener implements ServletContextListener {
             started.complete(null);
         } catch (Exception | Error e) {
             filter.setUnavailableReason("the node could not start; its log says why");
-            LOG.error("The node did not start. {}", e.getMessage(), e);
+            logFailure(e, isFailFast);
             started.completeExceptionally(e);
+        }
+    }
+
+    /** A stack trace would hide a message for the operator. With {@link #FAIL_FAST}, the process prints that itself. */
+    private static void logFailure(Throwable failure, boolean isFailFast) {
+        boolean isForOperator = failure instanceof IllegalStateException || failure instanceof ConfigException;
+        if (!isForOperator) {
+            LOG.error("The node did not start. {}", failure.getMessage(), failure);
+            return;
+        }
+        LOG.debug("the failed start", failure);
+        if (!isFailFast) {
+            LOG.error("The node did not start. {}", failure.getMessage());
         }
     }
 

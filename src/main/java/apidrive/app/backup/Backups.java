@@ -12,6 +12,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
 import apidrive.client.http.NodeQuery;
+import apidrive.common.os.Fsync;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
 import apidrive.drive.backup.Snapshot;
@@ -105,7 +106,7 @@ public final class Backups {
             SegmentCopier.Counts counts = new SegmentCopier(server, indexes,
                     entry -> isUsable(folder.packs(), entry, verifies), writer, console)
                     .copy(catalog, snapshot.bytes());
-            DiskFiles.sync(point.dump());
+            Fsync.file(point.dump());
             point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(),
                     DiskFiles.sha256(point.dump()), writer.finish(), counts.bytes, Slots.needed(counts.room),
                     counts.missing));

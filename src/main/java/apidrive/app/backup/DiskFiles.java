@@ -2,18 +2,16 @@ package apidrive.app.backup;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.common.os.Fsync;
 import apidrive.common.wire.Digest;
 
 /** Operations on local files. */
@@ -23,30 +21,16 @@ final class DiskFiles {
 
     /** Renames a finished file. After a power failure, {@code target} has its old bytes or all new ones. */
     static void replace(Path draft, Path target) throws IOException {
-        sync(draft);
+        Fsync.file(draft);
         Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
-        syncFolder(target.toAbsolutePath().getParent());
-    }
-
-    static void sync(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-    }
-
-    static void syncFolder(Path folder) throws IOException {
-        try (FileChannel entries = FileChannel.open(folder)) {
-            entries.force(true);
-        } catch (AccessDeniedException e) {
-            // Windows cannot open a folder
-        }
+        Fsync.folder(target.toAbsolutePath().getParent());
     }
 
     /** Creates a folder durably, unless it exists. Its parent must exist. */
     static Path createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectory(folder);
-            syncFolder(folder.toAbsolutePath().getParent());
+            Fsync.folder(folder.toAbsolutePath().getParent());
         }
         return folder;
     }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.common.os.Fsync;
+
 /**
  * Writes the index of a new restore point, and the packs for its new segments. The caller adds segments in the order
  * of the index. An entry is written only after its pack is durable, so the next run can use the index of a killed
@@ -61,7 +63,7 @@ final class PointWriter implements Closeable {
     /** Makes everything durable; returns the number of entries. */
     long finish() throws IOException {
         flush();
-        DiskFiles.sync(indexFile);
+        Fsync.file(indexFile);
         return entries;
     }
 

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
+import apidrive.common.os.Fsync;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
@@ -74,9 +75,9 @@ record RestorePoint(int number, Path folder) {
     /** Deletes the summary first, so that a crash leaves no point that seems finished. */
     void delete() throws IOException {
         Files.deleteIfExists(summaryFile());
-        DiskFiles.syncFolder(folder);
+        Fsync.folder(folder);
         DiskFiles.deleteTree(folder);
-        DiskFiles.syncFolder(folder.getParent());
+        Fsync.folder(folder.getParent());
     }
 
     private Path summaryFile() {

@@ -9,7 +9,9 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 
+import apidrive.app.postgres.DataFolder;
 import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.Schema;
@@ -98,6 +100,9 @@ public final class NodeDatabase implements AutoCloseable {
     }
 
     private static NodeDatabase open(NodeConfig config, Duration timeout, boolean isCommand) {
+        if (config.directory().isEmbedded()) {
+            DataFolder.requireOwnVersion(EmbeddedDirectory.folder(config.data()));
+        }
         NodeDatabase database = config.postgres().jdbc().map(jdbc -> external(jdbc, config.postgres().pool()))
                 .or(NodeDatabase::ofContainer).map(pools -> new NodeDatabase(pools, Optional.empty(),
                         new DirectoryLocation(config, pools, config.directory().isEmbedded(), isCommand)))

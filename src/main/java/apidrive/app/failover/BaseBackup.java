@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import apidrive.app.postgres.DataFolder;
 import apidrive.app.postgres.Folders;
 import apidrive.common.sql.Sql;
 
@@ -33,6 +34,7 @@ final class BaseBackup {
     /** The slot keeps the WAL until the session ends. */
     private static final String KEEP_WAL = """
             SELECT pg_create_physical_replication_slot('clone_' || pg_backend_pid(), true, true)""";
+    private static final String LOCALE = "SELECT datctype FROM pg_database WHERE datname = current_database()";
     private static final String SIZE = "SELECT sum(pg_database_size(oid)) FROM pg_database";
     /** Fails on a server that is not promoted, as it should. */
     private static final String START = "SELECT pg_walfile_name(pg_backup_start('clone', true))";
@@ -65,8 +67,10 @@ final class BaseBackup {
         return Sql.first(primary, SIZE, row -> row.getLong(1)).orElseThrow();
     }
 
-    /** Returns the bytes that were copied. They may not be on disk yet. */
+    /** Returns the bytes that were copied; they may not be on disk yet. Throws if the copy could not run here. */
     long copy() throws SQLException, IOException {
+        DataFolder.requireClonable(primary.getMetaData().getDatabaseMajorVersion(),
+                Sql.first(primary, LOCALE, row -> row.getString(1)).orElseThrow());
         Sql.first(primary, KEEP_WAL, row -> true);
         String firstSegment = Sql.first(primary, START, row -> row.getString(1)).orElseThrow();
         copyFolder(".", 1);

@@ -1,7 +1,6 @@
 package apidrive.app.launch;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,7 +9,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +26,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
+import apidrive.common.os.OperatingSystem;
 
 /** One node of a demo: its folder with settings, passwords and log, and its process. */
 final class DemoNode {
@@ -41,7 +40,6 @@ final class DemoNode {
             "-XX:SurvivorRatio=3");
     private static final String SETTINGS = "apidrive.properties";
     private static final String PROGRAMS = "postgresql";
-    private static final String OWNER_ONLY_FILE = "rw-------";
     private static final int PASSWORD_BYTES = 24;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
 
@@ -64,7 +62,8 @@ final class DemoNode {
         DemoNode node = new DemoNode(number, plan);
         Files.createDirectories(node.folder);
         Path programs = node.folder.resolve(PROGRAMS);
-        if (Files.notExists(programs, LinkOption.NOFOLLOW_LINKS)) {  // unpacking them again takes seconds
+        // Unpacking them again takes seconds. On Windows, only an administrator may create a link.
+        if (!OperatingSystem.isWindows() && Files.notExists(programs, LinkOption.NOFOLLOW_LINKS)) {
             Files.createSymbolicLink(programs, Path.of("..", PROGRAMS));
         }
         Tenant tenant = new Tenant("node_" + number, password(), password());
@@ -145,7 +144,12 @@ final class DemoNode {
 
     /** Asks the process to exit; call {@link #awaitExit} next. */
     void stop() {
-        if (process != null) {
+        if (process == null) {
+            return;
+        }
+        try {
+            process.getOutputStream().close();  // see ExitOnEndOfInput; Windows has no signal for a clean stop
+        } catch (IOException e) {
             process.destroy();
         }
     }
@@ -196,16 +200,9 @@ final class DemoNode {
         return HexFormat.of().formatHex(random);
     }
 
-    private Path writeSecret(String name, String text) {
+    private Path writeSecret(String name, String text) throws IOException {
         Path file = folder.resolve(name);
-        try {
-            if (!Files.exists(file)) {
-                Files.createFile(file,
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY_FILE)));
-            }
-            return Files.writeString(file, text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        SecretFile.replace(file, List.of(text));
+        return file;
     }
 }

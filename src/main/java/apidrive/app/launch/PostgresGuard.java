@@ -6,15 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.common.job.Threads;
+import apidrive.common.os.OperatingSystem;
 
 /**
  * Stops PostgreSQL if this process exits without doing so. A killed node stops its orphaned PostgreSQL at the next
  * start, but a demo may never start again. The guard is a shell that reads its standard input, which the operating
  * system closes when this process exits. The guard then requests a smart shutdown, which waits for the nodes to exit,
  * and after 20 seconds a fast shutdown. Last it ends the directory servers that killed nodes have left.
+ * Windows has no such shell, and so no guard.
  */
 final class PostgresGuard implements AutoCloseable {
     /** Ends the directory servers below the folder $2 without a checkpoint. An old file may name another process. */
@@ -42,9 +45,9 @@ final class PostgresGuard implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 5;
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    private final Process shell;
+    private final Optional<Process> shell;
 
-    private PostgresGuard(Process shell) {
+    private PostgresGuard(Optional<Process> shell) {
         this.shell = shell;
     }
 
@@ -55,7 +58,10 @@ final class PostgresGuard implements AutoCloseable {
 
     /** Ends the directory server of the node in {@code folder} as a power cut would, if it runs, and waits. */
     static void crashDirectory(Path folder) throws InterruptedException {
-        run(CRASH_DIRECTORIES, "", folder).waitFor();
+        Optional<Process> crash = run(CRASH_DIRECTORIES, "", folder);
+        if (crash.isPresent()) {
+            crash.get().waitFor();
+        }
     }
 
     /** Calls {@link #crashDirectory} whenever a node that the user has started in {@code folder} has ended. */
@@ -76,11 +82,14 @@ final class PostgresGuard implements AutoCloseable {
         }
     }
 
-    private static Process run(String script, String pid, Path folder) {
+    private static Optional<Process> run(String script, String pid, Path folder) {
+        if (OperatingSystem.isWindows()) {
+            return Optional.empty();
+        }
         try {
-            return new ProcessBuilder("sh", "-c", script, "apidrive-guard", pid, folder.toString())
+            return Optional.of(new ProcessBuilder("sh", "-c", script, "apidrive-guard", pid, folder.toString())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                    .redirectError(ProcessBuilder.Redirect.DISCARD).start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -89,6 +98,10 @@ final class PostgresGuard implements AutoCloseable {
     /** Stops the guard and waits for it to exit. Call it after PostgreSQL has stopped. */
     @Override
     public void close() {
+        shell.ifPresent(PostgresGuard::stop);
+    }
+
+    private static void stop(Process shell) {
         try {
             shell.getOutputStream().close();
             if (shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

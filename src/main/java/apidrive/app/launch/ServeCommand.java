@@ -30,6 +30,8 @@ final class ServeCommand {
     private static final List<Logger> HEADERS = List.of(Logger.getLogger("org.eclipse.jetty.http.HttpParser"),
             Logger.getLogger("org.eclipse.jetty.util.HostPort"),
             Logger.getLogger("org.eclipse.jetty.server.handler.ErrorHandler"));
+    /** Silenced because it logs a failed start with a stack trace. This command prints the reason. */
+    private static final Logger DEPLOYMENT = Logger.getLogger("org.eclipse.jetty.ee10.webapp.WebAppContext");
 
     private final Path war;
     private final Path unpacked;
@@ -56,6 +58,7 @@ final class ServeCommand {
         SettingOptions.apply(parsed);
         ExitOnEndOfInput.watchIfRequested(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        DEPLOYMENT.setLevel(Level.SEVERE);
         PATHS.setLevel(Level.SEVERE);
         HEADERS.forEach(logger -> logger.setLevel(Level.SEVERE));
         try (JobRunner jobs = new JobRunner(InstantSource.system())) {

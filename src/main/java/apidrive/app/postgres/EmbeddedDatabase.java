@@ -58,6 +58,8 @@ public final class EmbeddedDatabase implements AutoCloseable {
     /** Starts a server as planned; throws like {@link #start(Path)}. */
     public static EmbeddedDatabase start(ServerPlan plan) {
         Path folder = plan.folder();
+        DataFolder.requireOwnVersion(folder);
+        DataFolder.requireOwnVersion(plan.home().resolve(ServerPlan.DIRECTORY));
         FolderLock lock = FolderLock.acquire(folder);
         try {
             EmbeddedDatabase database = new EmbeddedDatabase(folder,
@@ -78,9 +80,9 @@ public final class EmbeddedDatabase implements AutoCloseable {
         }
     }
 
-    /** Whether {@code folder} contains an initialized database. */
+    /** Whether {@code folder} contains a database, even one that cannot start. */
     public static boolean exists(Path folder) {
-        return Files.exists(ServerProcess.pidFile(folder).resolveSibling("PG_VERSION"));
+        return DataFolder.exists(folder);
     }
 
     /** Returns the server of the node that is using {@code folder}, if any. Throws {@link IllegalStateException}. */
@@ -156,7 +158,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
             return " Free some space on its disk, but delete nothing in this folder.";
         }
         return failure.contains("as root") ? " As root it needs the command unshare and user namespaces: run as "
-                + "another user, or name a database with APIDRIVE_JDBC_URL." : "";
+                + "another user, or " + Platform.USE_EXTERNAL + "." : "";
     }
 
     private void createRolesAndDatabase() {

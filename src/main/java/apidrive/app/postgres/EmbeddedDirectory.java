@@ -12,6 +12,7 @@ import java.util.UUID;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
+import apidrive.common.os.Fsync;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import org.slf4j.Logger;
@@ -48,7 +49,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
 
     /** Returns the folder of the directory below that of its node. */
     public static Path folder(Path home) {
-        return home.resolve("directory");
+        return home.resolve(ServerPlan.DIRECTORY);
     }
 
     /** Returns the group whose data is in the folder; empty if there is none, or it is that of a lone node. */
@@ -80,7 +81,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
     /** Makes the folder that of a lone node again. Its server must have been promoted, and be stopped. */
     public void leaveGroup() throws IOException {
         Files.delete(folder.resolve(GROUP_FILE));
-        Folders.flush(folder);
+        Fsync.folder(folder);
     }
 
     /** Creates the role of the standbys, and returns the passwords of all roles. Can be repeated. */
@@ -122,9 +123,10 @@ public final class EmbeddedDirectory implements AutoCloseable {
     /** Stops the server, also one that a killed node has left, and renames its folder; returns the new path. */
     public Path setAside() {
         close();
+        Path aside = home.resolve("directory-replaced-" + System.currentTimeMillis());
         try (FolderLock lock = FolderLock.acquire(folder)) {
             new ServerProcess(new ServerPlan(home, folder, CONNECTIONS, Optional.empty())).stop();
-            return Files.move(folder, home.resolve("directory-replaced-" + System.currentTimeMillis()));
+            return lock.moveFolder(aside);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

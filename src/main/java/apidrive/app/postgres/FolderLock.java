@@ -4,16 +4,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+
+import apidrive.common.os.OperatingSystem;
 
 /** Keeps two processes from running a server in one folder. The operating system releases it after a crash. */
 public final class FolderLock implements AutoCloseable {
     private static final String FILE = "lock";
 
+    private final Path folder;
     private final FileChannel channel;
 
-    private FolderLock(FileChannel channel) {
+    private FolderLock(Path folder, FileChannel channel) {
+        this.folder = folder;
         this.channel = channel;
     }
 
@@ -24,7 +29,7 @@ public final class FolderLock implements AutoCloseable {
             FileChannel channel =
                     FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel)) {
-                return new FolderLock(channel);
+                return new FolderLock(folder, channel);
             }
             channel.close();
         } catch (IOException e) {
@@ -45,6 +50,14 @@ public final class FolderLock implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Renames the folder, and returns {@code target}. The lock must be closed next. */
+    Path moveFolder(Path target) throws IOException {
+        if (OperatingSystem.isWindows()) {
+            channel.close();  // Windows renames no folder with an open file, so another lock would stop the move
+        }
+        return Files.move(folder, target);
     }
 
     @Override

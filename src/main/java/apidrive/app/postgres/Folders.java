@@ -1,7 +1,6 @@
 package apidrive.app.postgres;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -9,15 +8,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.common.os.Fsync;
+import apidrive.common.os.OperatingSystem;
+
 /** Creates, flushes and deletes whole folders. */
 public final class Folders {
     private Folders() {
     }
 
-    /** Creates a folder and its missing parents, for their owner only. */
+    /** Creates a folder and its missing parents, for their owner only. On Windows they inherit their rights. */
     public static void create(Path folder) throws IOException {
-        Files.createDirectories(folder,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        if (OperatingSystem.isWindows()) {
+            Files.createDirectories(folder);
+        } else {
+            Files.createDirectories(folder,
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
     }
 
     /** Deletes a folder with all in it, if it exists. Follows no links. */
@@ -32,14 +38,11 @@ public final class Folders {
     /** Returns when a folder and all in it are on disk. */
     static void flushAll(Path folder) throws IOException {
         for (Path path : deepestFirst(folder)) {
-            flush(path);
-        }
-    }
-
-    /** Returns when a file, or the names in a folder, are on disk. */
-    static void flush(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
+            if (Files.isDirectory(path)) {
+                Fsync.folder(path);
+            } else {
+                Fsync.file(path);
+            }
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 import apidrive.common.config.SecretFile;
+import apidrive.common.os.Fsync;
 import apidrive.common.sql.Sql;
 
 /** The passwords of an embedded PostgreSQL, in a file of its folder. Methods throw {@link UncheckedIOException}. */
@@ -86,7 +87,7 @@ public final class Passwords {
     /** Makes {@linkplain #pending pending} passwords the present ones. */
     void confirm() throws IOException {
         Files.move(file, file.resolveSibling(FILE), StandardCopyOption.ATOMIC_MOVE);
-        Folders.flush(file.getParent());
+        Fsync.folder(file.getParent());
     }
 
     /** Returns the password of a role: hexadecimal digits, which need no escaping in SQL. */

@@ -13,14 +13,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 
-import io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver;
+import apidrive.common.os.OperatingSystem;
 import io.zonky.test.db.postgres.util.LinuxUtils;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -31,8 +29,6 @@ import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
  * notices a failed start only by a timeout, does not report the cause, and then never releases its file lock.
  */
 final class PostgresPrograms {
-    /** Logs each lookup of the programs. Without a strong reference it would lose its level. */
-    private static final Logger LIBRARY_LOG = Logger.getLogger("io.zonky");
     private static final long POLL_MILLIS = 50;
     private static final Pattern ERROR =
             Pattern.compile("(?:FATAL|PANIC|error): ++(?!the database system is)(.+)");  // skips refused connections
@@ -43,13 +39,12 @@ final class PostgresPrograms {
         this.folder = folder;
     }
 
-    /** Unpacks the programs below {@code parent}, unless this version is there already. */
+    /** Unpacks the programs below {@code parent}, unless this version is there. Throws if they cannot run. */
     static PostgresPrograms unpack(Path parent) throws IOException {
-        LIBRARY_LOG.setLevel(Level.WARNING);
         Path folder = parent.toAbsolutePath().resolve("PG-" + checksum());
         Path complete = folder.resolve(".complete");
         if (!Files.exists(complete)) {
-            try (var tar = new TarArchiveInputStream(new XZCompressorInputStream(archive()))) {
+            try (var tar = new TarArchiveInputStream(new XZCompressorInputStream(Platform.CURRENT.openArchive()))) {
                 for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                     if (!entry.isDirectory()) {
                         extract(entry, tar, folder.resolve(entry.getName()));
@@ -58,22 +53,38 @@ final class PostgresPrograms {
             }
             Files.createFile(complete);
         }
-        return new PostgresPrograms(folder);
+        PostgresPrograms programs = new PostgresPrograms(folder);
+        programs.requireRunnable();
+        return programs;
     }
 
-    /** Runs a program until it exits. If it fails, the message of the exception is its first error, in one line. */
-    void run(String program, String... arguments) throws IOException {
+    /** Runs a program, and returns its output. If it fails, the exception has its first error, in one line. */
+    String run(String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         if (LinuxUtils.isUnshareAvailable()) {  // true only for root, which PostgreSQL refuses to run as
             command.addAll(List.of("unshare", "-U"));
         }
-        command.add(folder.resolve("bin").resolve(program).toString());
+        command.add(folder.resolve("bin").resolve(OperatingSystem.executable(program)).toString());
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("LC_ALL", "C");  // errors in English; on macOS, no server starts without a locale
+        Process process = builder.start();
         String output = awaitOutput(process);
         if (process.exitValue() != 0) {
             Matcher error = ERROR.matcher(output);
             throw new IOException(error.find() ? error.group(1) : output.strip().replaceAll("\\s+", " "));
+        }
+        return output;
+    }
+
+    private void requireRunnable() throws IOException {
+        try {
+            run("postgres", "--version");
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("its programs cannot run on this system, so " + Platform.USE_EXTERNAL
+                    + " (they need " + Platform.CURRENT.libraries() + "; " + e.getMessage() + ")", e);
         }
     }
 
@@ -102,20 +113,16 @@ final class PostgresPrograms {
             Files.createSymbolicLink(file, Path.of(entry.getLinkName()));
         } else {
             Files.copy(content, file);
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+            if (!OperatingSystem.isWindows()) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
         }
     }
 
     private static String checksum() throws IOException {
-        try (CheckedInputStream archive = new CheckedInputStream(archive(), new CRC32())) {
+        try (CheckedInputStream archive = new CheckedInputStream(Platform.CURRENT.openArchive(), new CRC32())) {
             archive.transferTo(OutputStream.nullOutputStream());
             return Long.toHexString(archive.getChecksum().getValue());
         }
-    }
-
-    private static InputStream archive() throws IOException {
-        String system = System.getProperty("os.name");
-        return DefaultPostgresBinaryResolver.INSTANCE.getPgBinary(system.startsWith("Mac") ? "Darwin" : system,
-                System.getProperty("os.arch"));
     }
 }

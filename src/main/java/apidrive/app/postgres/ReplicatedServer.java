@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.common.os.Fsync;
+import apidrive.common.os.OperatingSystem;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +60,7 @@ public final class ReplicatedServer implements AutoCloseable {
         this.plan = plan;
         this.setup = new ServerSetup(plan);
         this.process = new ServerProcess(plan);
-        this.data = ServerSetup.data(plan.folder());
+        this.data = DataFolder.of(plan.folder());
         this.oldData = data.resolveSibling(data.getFileName() + ".old");
         this.draft = plan.folder().resolve("draft");
         this.log = plan.folder().resolve("postgresql.log");
@@ -71,6 +73,7 @@ public final class ReplicatedServer implements AutoCloseable {
 
     /** Without {@code exposure}, only this machine can connect. */
     static ReplicatedServer open(Path home, Optional<ServerPlan.Exposure> exposure) throws IOException {
+        DataFolder.requireOwnVersion(EmbeddedDirectory.folder(home));
         ReplicatedServer server = new ReplicatedServer(new ServerPlan(home, EmbeddedDirectory.folder(home),
                 EmbeddedDirectory.CONNECTIONS, exposure));
         server.process.stop(STOP_TIMEOUT);
@@ -150,7 +153,7 @@ public final class ReplicatedServer implements AutoCloseable {
             Files.move(data, oldData);
         }
         Files.move(draft, data);
-        Folders.flush(plan.folder());
+        Fsync.folder(plan.folder());
     }
 
     /** Gives a server without data back that from before the last clone; returns whether it did. */
@@ -159,7 +162,7 @@ public final class ReplicatedServer implements AutoCloseable {
             return false;
         }
         Files.move(oldData, data);
-        Folders.flush(plan.folder());
+        Fsync.folder(plan.folder());
         return true;
     }
 
@@ -178,7 +181,8 @@ public final class ReplicatedServer implements AutoCloseable {
 
     /** Empties the server's log if it has grown large. A standby logs each attempt to reach its primary. */
     public void limitLog() throws IOException {
-        if (log.toFile().length() > MAX_LOG_BYTES) {
+        boolean isLocked = OperatingSystem.isWindows() && isRunning();
+        if (!isLocked && log.toFile().length() > MAX_LOG_BYTES) {
             Files.write(log, new byte[0]);
         }
     }

@@ -12,6 +12,9 @@ import java.util.Optional;
  * @param exposure empty if only this machine may connect
  */
 public record ServerPlan(Path home, Path folder, int connections, Optional<Exposure> exposure) {
+    /** The name of the directory's folder in {@code home}. */
+    static final String DIRECTORY = "directory";
+
     /**
      * Lets other machines connect, with TLS and a password.
      *

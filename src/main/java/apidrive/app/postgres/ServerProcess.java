@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.job.Threads;
+import apidrive.common.os.OperatingSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,8 @@ final class ServerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final int PID_LINE = 0;  // of postmaster.pid
+    private static final int START_LINE = 2;  // in seconds since 1970
 
     private final ServerPlan plan;
     private final Path data;
@@ -26,13 +29,13 @@ final class ServerProcess {
 
     ServerProcess(ServerPlan plan) {
         this.plan = plan;
-        this.data = ServerSetup.data(plan.folder());
+        this.data = DataFolder.of(plan.folder());
         this.pidFile = pidFile(plan.folder());
     }
 
     /** Returns the file whose first line is the process id. */
     static Path pidFile(Path folder) {
-        return ServerSetup.data(folder).resolve("postmaster.pid");
+        return DataFolder.of(folder).resolve("postmaster.pid");
     }
 
     /** Unpacks the programs at the first call. */
@@ -85,7 +88,7 @@ final class ServerProcess {
         }
         // PostgreSQL does not start if a crash left the file empty, or if another program has this pid now.
         // Otherwise it needs the file to detect remaining backends of the last server.
-        if (Files.exists(pidFile) && recordedPid().map(pid -> ProcessHandle.of(pid).isPresent()).orElse(true)) {
+        if (Files.exists(pidFile) && recorded(PID_LINE).map(pid -> ProcessHandle.of(pid).isPresent()).orElse(true)) {
             Files.deleteIfExists(pidFile);
         }
     }
@@ -109,9 +112,9 @@ final class ServerProcess {
         return hasExited;
     }
 
-    private Optional<Long> recordedPid() {
+    private Optional<Long> recorded(int line) {
         try {
-            return Optional.of(Long.parseLong(Files.readAllLines(pidFile).get(0).strip()));
+            return Optional.of(Long.parseLong(Files.readAllLines(pidFile).get(line).strip()));
         } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
             return Optional.empty();  // the file is missing or incomplete
         }
@@ -119,10 +122,21 @@ final class ServerProcess {
 
     /** Returns the server's process; empty if it has ended, even if another process has its pid now. */
     private Optional<ProcessHandle> process() {
-        return recordedPid().flatMap(ProcessHandle::of).filter(this::isOurs);
+        return recorded(PID_LINE).flatMap(ProcessHandle::of).filter(this::isOurs);
     }
 
     private boolean isOurs(ProcessHandle process) {
+        return OperatingSystem.isWindows() ? hasWrittenPidFile(process.info()) : namesDataFolder(process);
+    }
+
+    /** On Windows, Java cannot read the arguments of a process. A process that reuses the pid has started later. */
+    private boolean hasWrittenPidFile(ProcessHandle.Info process) {
+        long recordedStart = recorded(START_LINE).orElse(0L);
+        return process.command().filter(file -> file.endsWith(OperatingSystem.executable("postgres"))).isPresent()
+                && process.startInstant().filter(start -> start.getEpochSecond() <= recordedStart).isPresent();
+    }
+
+    private boolean namesDataFolder(ProcessHandle process) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
                     .contains(data.toString());

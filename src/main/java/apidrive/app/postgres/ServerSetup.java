@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,14 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.common.config.SecretFile;
+import apidrive.common.os.OperatingSystem;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The files, port and options with which an embedded PostgreSQL starts. */
 final class ServerSetup {
     static final String LOCAL_HOST = "127.0.0.1";
-    private static final String DATA_PREFIX = "pgdata-";
-    /** The major version of the bundled binaries. Each major version has its own data folder. */
-    private static final int MAJOR = 18;
     private static final String LOCAL_CLIENTS = "host all all 127.0.0.1/32 scram-sha-256\n";
     /** The superuser cannot connect from another machine. */
     private static final String REMOTE_CLIENTS = """
@@ -33,9 +30,10 @@ final class ServerSetup {
     /** The keepalives end the sessions of a machine that has died within a minute, not after two hours. */
     private static final String EXPOSED_SETTINGS = "-c ssl=on -c ssl_min_protocol_version=TLSv1.3 "
             + "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3";
-    /** The directory is cloned to other machines, which may lack this one's locale, or sort differently in it. */
-    private static final List<String> DIRECTORY_OPTIONS = List.of("--data-checksums", "--locale=C",
-            "--lc-ctype=" + (System.getProperty("os.name").startsWith("Mac") ? "UTF-8" : "C.UTF-8"));
+    /** The data may move to other machines, which may lack this one's locale, or sort differently in it. */
+    private static final List<String> LOCALE = List.of("--locale=C", "--lc-ctype=" + Platform.CURRENT.unicodeLocale());
+    /** pg_ctl passes the options through a shell. That of Windows has no single quotes, and expands no *. */
+    private static final String QUOTE = OperatingSystem.isWindows() ? "" : "'";
     private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
     private static final int SEGMENT_MIB = 16;  // PostgreSQL's default size of a file of that log
     private static final int SMALL_SEGMENT_MIB = 2;
@@ -47,12 +45,7 @@ final class ServerSetup {
 
     ServerSetup(ServerPlan plan) {
         this.plan = plan;
-        this.data = data(plan.folder());
-    }
-
-    /** Returns the folder with the tables of the server in {@code folder}. */
-    static Path data(Path folder) {
-        return folder.resolve(DATA_PREFIX + MAJOR);
+        this.data = DataFolder.of(plan.folder());
     }
 
     /** Returns the superuser's connections to a server on this machine. */
@@ -67,11 +60,13 @@ final class ServerSetup {
         return source;
     }
 
-    /** Creates the data folder at the first start. */
+    /** Creates the data folder at the first start. Throws if it has files, but is incomplete. */
     void create(PostgresPrograms programs, String password) throws IOException {
-        if (!Files.exists(data.resolve("postgresql.conf"))) {
-            refuseOtherVersion();
+        if (!DataFolder.exists(plan.folder())) {
             initialize(programs, password);
+        } else if (!Files.exists(data.resolve("PG_VERSION"))) {
+            throw new IOException(data + " has data, but no file PG_VERSION. If only that file is lost, write "
+                    + DataFolder.MAJOR + " into it; otherwise restore a backup into a new folder");
         }
     }
 
@@ -116,22 +111,10 @@ final class ServerSetup {
         long walSegments = Math.min(MAX_SEGMENTS, freeBytes / DiskReserve.MIB / WAL_DIVISOR / SEGMENT_MIB);
         String addresses = plan.exposure().map(ServerPlan.Exposure::address).filter(other -> !other.equals(LOCAL_HOST))
                 .map(other -> other.equals("*") ? other : LOCAL_HOST + "," + other).orElse(LOCAL_HOST);
-        return SETTINGS + " -p " + port + " -c 'listen_addresses=" + addresses + "' -c max_connections="
-                + plan.connections() + " -c max_wal_size=" + Math.max(MIN_SEGMENTS, walSegments) * segmentMib() + "MB"
+        return SETTINGS + " -p " + port + " -c listen_addresses=" + QUOTE + addresses + QUOTE
+                + " -c max_connections=" + plan.connections()
+                + " -c max_wal_size=" + Math.max(MIN_SEGMENTS, walSegments) * segmentMib() + "MB"
                 + (plan.exposure().isPresent() ? " " + EXPOSED_SETTINGS : "");
-    }
-
-    /** An empty database beside the files of another version would look like the loss of everything. */
-    private void refuseOtherVersion() throws IOException {
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(plan.folder(), DATA_PREFIX + "*")) {
-            for (Path other : folders) {
-                if (!other.equals(data) && Files.exists(other.resolve("PG_VERSION"))) {
-                    throw new IOException(other + " is from another major version of PostgreSQL than " + MAJOR
-                            + ". Run 'apidrive backup' with the WAR that wrote it, and 'apidrive restore-backup' with "
-                            + "this one and a new folder");
-                }
-            }
-        }
     }
 
     private void initialize(PostgresPrograms programs, String password) throws IOException {
@@ -141,9 +124,8 @@ final class ServerSetup {
             List<String> options = new ArrayList<>(List.of("--pgdata=" + data, "--encoding=UTF-8",
                     "--username=" + Passwords.SUPERUSER, "--auth=scram-sha-256", "--pwfile=" + passwordFile,
                     "--wal-segsize=" + segmentMib()));
-            if (plan.isSmall()) {
-                options.addAll(DIRECTORY_OPTIONS);
-            } else {
+            options.addAll(LOCALE);
+            if (!plan.isSmall()) {
                 options.add("--no-data-checksums");  // chunks have hashes; checksums would make reads write WAL
             }
             programs.run("initdb", options.toArray(String[]::new));

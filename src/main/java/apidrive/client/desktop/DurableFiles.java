@@ -1,19 +1,18 @@
 package apidrive.client.desktop;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Set;
 
 import apidrive.client.cli.UserFolders;
+import apidrive.common.os.Fsync;
 
 /** Changes to files that survive a power failure. */
 final class DurableFiles {
@@ -40,23 +39,15 @@ final class DurableFiles {
         } finally {
             Files.deleteIfExists(temporary);
         }
-        sync(file.getParent());
+        Fsync.folder(file.getParent());
     }
 
     /** Creates the folder unless it exists. Its parent must exist. */
     static Path createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectory(folder);
-            sync(folder.getParent());
+            Fsync.folder(folder.getParent());
         }
         return folder;
-    }
-
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel entries = FileChannel.open(folder, READ)) {
-            entries.force(true);
-        } catch (AccessDeniedException e) {
-            // Windows cannot open a folder
-        }
     }
 }

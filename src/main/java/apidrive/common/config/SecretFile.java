@@ -1,7 +1,6 @@
 package apidrive.common.config;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
+import java.util.stream.Collectors;
+
+import apidrive.common.os.Fsync;
 
 /** Writes small files that only their owner can read. A file appears whole, and is on disk when a method returns. */
 public final class SecretFile {
@@ -29,7 +31,7 @@ public final class SecretFile {
         } finally {
             Files.delete(draft);
         }
-        syncFolder(file);
+        Fsync.folder(draft.getParent());
     }
 
     /** Creates or replaces the file. A replaced file keeps its owner and rights, also if root replaces it. */
@@ -48,7 +50,7 @@ public final class SecretFile {
         } finally {
             Files.deleteIfExists(draft);
         }
-        syncFolder(target);
+        Fsync.folder(draft.getParent());
     }
 
     private static Path draft(Path file, List<String> lines) throws IOException {
@@ -57,19 +59,12 @@ public final class SecretFile {
             Files.createDirectories(folder);
         }
         Path draft = Files.createTempFile(folder, file.getFileName().toString(), ".tmp");
+        String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());  // also on Windows
         try {
-            return Files.write(draft, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            return Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         } catch (IOException e) {
             Files.deleteIfExists(draft);  // else each attempt on a full disk would leave a file
             throw e;
-        }
-    }
-
-    private static void syncFolder(Path file) throws IOException {
-        if (Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {  // Windows cannot open a folder
-            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-                folder.force(true);
-            }
         }
     }
 }

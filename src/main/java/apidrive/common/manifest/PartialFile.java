@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 import apidrive.common.name.FileName;
+import apidrive.common.os.Fsync;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 
@@ -216,11 +217,10 @@ public final class PartialFile implements Closeable {
             throw new FileAlreadyExistsException(target.toString());
         }
         Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        Path folder = target.toAbsolutePath().getParent();
-        try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-            directory.force(true);
+        try {
+            Fsync.folder(target.toAbsolutePath().getParent());
         } catch (IOException e) {
-            // only some systems let a folder be opened; the file itself is durable
+            // some network file systems cannot flush a folder; the file itself is durable
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import apidrive.common.os.OperatingSystem;
 import com.google.common.base.Suppliers;
 
 /** An optional program that turns a file into a picture. */
@@ -48,7 +49,7 @@ public enum Converter {
 
     private Optional<Path> search() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> new File(folder, program))
+                .map(folder -> new File(folder, OperatingSystem.executable(program)))
                 .filter(file -> file.isAbsolute() && file.isFile() && file.canExecute()).map(File::toPath).findFirst();
     }
 }

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Properties;
 
 import apidrive.app.TestNode;
-import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.common.tls.ServerCertificate;
 import apidrive.testing.Ports;
 import apidrive.testing.TestClient;
@@ -74,11 +73,15 @@ class EmbeddedDirectoryIT {
     }
 
     @Test
-    void refuses_to_start_empty_beside_the_data_of_another_major_version() throws Exception {
-        Files.writeString(Files.createDirectories(folder.resolve("pgdata-14")).resolve("PG_VERSION"), "14\n");
+    void refuses_the_data_of_another_major_version_without_a_stack_trace() throws Exception {
+        Path data = folder.resolve("data");
+        Files.createDirectories(data.resolve("directory/pgdata-15"));
 
-        assertThatThrownBy(() -> EmbeddedDatabase.start(folder)).hasMessageContainingAll("pgdata-14", "backup");
-        assertThat(folder.resolve("pgdata-18")).doesNotExist();
+        try (WarProcess node = WarProcess.command(folder.resolve("log"), "serve", "--port", "0", "--data",
+                data.toString())) {
+            assertThat(node.awaitExit()).isEqualTo(1);
+            assertThat(node.output()).containsOnlyOnce("pgdata-15").doesNotContain("Exception");
+        }
     }
 
     private static Properties address(Path data) throws Exception {

@@ -1,0 +1,2 @@
+/** What differs between operating systems, for the node and the client. */
+package apidrive.common.os;
