@@ -128,7 +128,7 @@ public final class NodeListener implements ServletContextListener {
         }
     }
 
-    /** A stack trace would hide a message for the operator. With {@link #FAIL_FAST}, the process prints that itself. */
+    /** A stack trace would hide a message for the operator. With {@link #FAIL_FAST}, the process prints it. */
     private static void logFailure(Throwable failure, boolean isFailFast) {
         boolean isForOperator = failure instanceof IllegalStateException || failure instanceof ConfigException;
         if (!isForOperator) {
