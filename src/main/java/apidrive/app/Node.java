@@ -25,6 +25,7 @@ import apidrive.api.node.ServersResource;
 import apidrive.api.pages.PageFilter;
 import apidrive.api.pages.StorageNodeFilter;
 import apidrive.app.database.NodeDatabase;
+import apidrive.app.database.NodeSchemaJob;
 import apidrive.app.keys.TokenJoin;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.transport.PeerRoute;
@@ -67,6 +68,7 @@ public final class Node implements AutoCloseable {
 
     private final String version = readVersion();
     private final NodeDatabase nodeDatabase;
+    private final NodeSchemaJob schema;
     private final NodeContext context;
     private final JobRunner jobs;
     private final ClientTraffic traffic;
@@ -102,8 +104,8 @@ public final class Node implements AutoCloseable {
         NodeConfig config = TokenJoin.run(settings, databaseWait);
         NodeDatabase database = NodeDatabase.open(config, databaseWait);
         try {
-            database.migrate(Schema.NODE);
-            Node node = new Node(config, database);
+            NodeSchemaJob schema = new NodeSchemaJob(database.runner(), database.migrate(Schema.NODE));
+            Node node = new Node(config, database, schema);
             node.startOrClose();
             return node;
         } catch (RuntimeException e) {
@@ -112,9 +114,10 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private Node(NodeConfig config, NodeDatabase nodeDatabase) {
+    private Node(NodeConfig config, NodeDatabase nodeDatabase, NodeSchemaJob schema) {
+        this.schema = schema;
         this.nodeDatabase = nodeDatabase;
-        this.context = NodeContext.create(config, nodeDatabase);
+        this.context = NodeContext.create(config, nodeDatabase, schema.database());
         this.chunks = new ChunkModule(context);
         this.traffic = ClientTraffic.create(context);
         this.jobs = new JobRunner(context.clock());
@@ -225,6 +228,7 @@ public final class Node implements AutoCloseable {
         policy.start(jobs);
         chunks.start(jobs);
         jobs.start(traffic.quota());
+        jobs.start(schema);
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
         jobs.start(network.membership().persister());
         replication.start(jobs);

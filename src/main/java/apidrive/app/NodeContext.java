@@ -27,8 +27,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
         Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
 
-    static NodeContext create(NodeConfig config, NodeDatabase pools) {
-        Database database = new Database(pools.runner());
+    static NodeContext create(NodeConfig config, NodeDatabase pools, Database database) {
         NodeKeys keys = NodeKeys.start(config, database);
         DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory());
         return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),

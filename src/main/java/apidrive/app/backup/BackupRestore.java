@@ -14,12 +14,14 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.directory.Contents;
 import apidrive.directory.backup.BackupCatalog;
 import apidrive.directory.backup.RestoreRows;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
+import apidrive.directory.dump.DumpRestore;
 
 /**
  * Builds a new drive from a restore point: first the directory, then the chunks. The drive stays closed in between,
@@ -108,26 +110,23 @@ public final class BackupRestore {
     }
 
     private void loadDirectory(NodeDatabase node, Dump dump, PointReader point) {
+        DumpRestore rows = new DumpRestore(dump);
+        new Database(node.runner()).run(rows::requireKnownVersion);
         node.migrate(Schema.NODE);
         DirectoryLocation directory = node.directory();
         directory.createHere();
         directory.keepHere();
-        directory.asOwner(owner -> {
-            Schema.DIRECTORY.migrateTo(owner, dump.schemaVersion());
-            return new Database(owner).inTransaction(connection -> {
-                dump.load(connection);
-                RestoreRows.begin(connection, point.summary().dump());
-                return Adoption.adopt(connection, 0, config.directory().restoreWindow(),
-                        "backup of " + point.summary().time());
-            });
-        });
+        String runner = Migrations.roleOf(directory.database());
+        directory.asOwner(owner -> new Database(owner).inTransaction(connection -> {
+            rows.run(connection, runner);
+            RestoreRows.begin(connection, point.summary().dump());
+            return Adoption.adopt(connection, 0, config.directory().restoreWindow(),
+                    "backup of " + point.summary().time());
+        }));
     }
 
     private int restoreChunks(NodeDatabase node, PointReader point, long done)
             throws IOException, InterruptedException {
-        if (plan.nodes() == 1) {
-            node.directory().migrate();  // a running node has done that
-        }
         long start = System.nanoTime();
         Database directory = node.directory().database();
         RestoreRows rows = new RestoreRows(directory);

@@ -25,9 +25,10 @@ import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Schema;
+import apidrive.common.sql.Migrations;
 import apidrive.directory.backup.SpaceTree;
 import apidrive.directory.dump.Dump;
+import apidrive.directory.dump.DumpRestore;
 import apidrive.object.read.ObjectReader;
 import apidrive.piece.PieceReader;
 import apidrive.piece.PieceTables;
@@ -57,12 +58,11 @@ public final class Export {
         try (PointReader point = new PointReader(folder, number)) {
             Dump dump = point.dump(config);
             try (NodeDatabase scratch = NodeDatabase.joinOrCreate(embeddedIn(temporary))) {
+                String runner = Migrations.roleOf(new Database(scratch.runner()));
                 scratch.asOwner(owner -> {
-                    Schema.DIRECTORY.migrateTo(owner, dump.schemaVersion());
-                    new Database(owner).run(dump::load);
+                    new Database(owner).run(connection -> new DumpRestore(dump).run(connection, runner));
                     return null;
                 });
-                scratch.migrate(Schema.DIRECTORY);
                 SpaceTree tree = tree(new Database(scratch.runner()));
                 ObjectReader reader = new ObjectReader(ids -> Map.of(), null, 1, Runnable::run);
                 return new SpaceExport(tree, reader,

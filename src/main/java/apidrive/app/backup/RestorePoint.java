@@ -13,11 +13,10 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.drive.backup.Snapshot;
 
 /** The files of one run of {@code backup}. The summary is written last; without it, the point is unfinished. */
 record RestorePoint(int number, Path folder) {
-    private static final int FORMAT = 1;
-
     /**
      * What a finished restore point has.
      *
@@ -45,7 +44,7 @@ record RestorePoint(int number, Path folder) {
         }
         try {
             Document json = Format.JSON.readDocument(Files.readAllBytes(summaryFile()));
-            if (json.number("Format").orElseThrow() != FORMAT) {
+            if (json.number("Format").orElseThrow() != Snapshot.FORMAT) {
                 throw new IOException(summaryFile() + " has a newer format. Use the build that wrote it.");
             }
             return Optional.of(new Summary(Instant.parse(json.text("Time").orElseThrow()),
@@ -65,7 +64,7 @@ record RestorePoint(int number, Path folder) {
     /** Finishes the point. Its dump, index and packs must be durable. */
     void finish(Summary summary) throws IOException {
         Path draft = folder.resolve("summary.part");
-        Files.write(draft, Format.JSON.write(new Document().with("Format", FORMAT)
+        Files.write(draft, Format.JSON.write(new Document().with("Format", Snapshot.FORMAT)
                 .with("Time", summary.time().toString()).with("Directory", summary.directory())
                 .with("DumpSha256", summary.dump().toString()).with("Segments", summary.segments())
                 .with("Bytes", summary.bytes()).with("Slots", summary.slots()).with("Missing", summary.missing())));

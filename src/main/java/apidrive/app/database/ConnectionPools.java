@@ -21,7 +21,7 @@ public final class ConnectionPools implements AutoCloseable {
     private static final String DRIVER = "org.postgresql.Driver";
     private static final String OWNER_POOL = "apidrive-owner";
     private static final String HEARTBEAT_POOL = "apidrive-heartbeat";
-    private static final int OWNER_CONNECTIONS = 2;  // Flyway needs two
+    private static final int OWNER_CONNECTIONS = 2;
     private static final long CONNECTION_TIMEOUT_MILLIS = 5_000;  // then the request fails with 503
     private static final long HEARTBEAT_WAIT_MILLIS = 250;  // the pool's minimum; the primary may move meanwhile
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(90);  // longer than the statement timeout
@@ -29,7 +29,7 @@ public final class ConnectionPools implements AutoCloseable {
     private static final Duration IDLE_POLL = Duration.ofMillis(10);
     /** A slower statement is stuck on a lock or a failing disk, and its client has already received a 503. */
     private static final String STATEMENT_TIMEOUT = "SET statement_timeout = '60s'";
-    /** Migrations have no statement timeout, but all other statements would queue behind one that is blocked. */
+    /** The owner has no statement timeout, but all other statements would queue behind one that is blocked. */
     private static final String LOCK_TIMEOUT = "SET lock_timeout = '60s'";
     /** A node that is frozen in a transaction must not keep its locks in the directory. */
     private static final String IDLE_TIMEOUT = "SET idle_in_transaction_session_timeout = '10s'";

@@ -6,8 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,11 +16,12 @@ import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.app.postgres.Maintenance;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Schema;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.text.Formats;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
+import apidrive.directory.dump.DumpRestore;
 import apidrive.directory.dump.DumpWriter;
 import apidrive.directory.dump.LostChanges;
 import apidrive.directory.dump.NetworkDumps;
@@ -64,6 +63,8 @@ public final class DirectoryRestore {
                             + dump.id() + ". Start the other servers, or choose another from "
                             + "'apidrive directory dumps'.");
                 }
+                DumpRestore rows = new DumpRestore(new Dump(file, tool.masterKey()));
+                tool.database().run(rows::requireKnownVersion);
                 boolean isStalled = tool.isStalledGroup();
                 boolean isPresent = !isStalled && isPresent(dump);
                 if (!isPresent) {
@@ -82,7 +83,7 @@ public final class DirectoryRestore {
                 }
                 former.ifPresent(FormerDirectory::retire);
                 try (Maintenance maintenance = isStalled ? Maintenance.begin(tool.config().data()) : null) {
-                    restore(dump, new Dump(file, tool.masterKey()), isPresent, network);
+                    restore(dump, rows, isPresent, network);
                 }
             } finally {
                 Files.delete(file);
@@ -163,29 +164,17 @@ public final class DirectoryRestore {
         }
     }
 
-    private void restore(SignedDump dump, Dump file, boolean wasPresent, NetworkDumps network) {
+    private void restore(SignedDump dump, DumpRestore rows, boolean wasPresent, NetworkDumps network) {
         long atLeast = network.nextEpoch(dump.directory());
         if (!wasPresent) {
             location.setReplacedAside();
             location.createHere();
         }
-        long epoch;
         if (isPresent(dump)) {
-            long above = Math.max(atLeast, tool.presentEpoch() + 1);
+            atLeast = Math.max(atLeast, tool.presentEpoch() + 1);
             dumpPresent();
-            epoch = asOwner(connection -> {  // one transaction, because nodes may be using the directory
-                file.load(connection);
-                return adopt(connection, above, dump);
-            });
-        } else {
-            location.asOwner(owner -> {
-                Schema.DIRECTORY.migrateTo(owner, file.schemaVersion());
-                new Database(owner).run(file::load);
-                return null;
-            });
-            location.migrate();
-            epoch = asOwner(connection -> adopt(connection, atLeast, dump));
         }
+        long epoch = loadAndAdopt(dump, rows, atLeast);
         if (!wasPresent) {
             network.announce(dumpWriter().dumpIfChanged());  // or a directory that returns would go on until a restart
             location.keepHere();
@@ -211,12 +200,13 @@ public final class DirectoryRestore {
         return new DumpWriter(location.database(), tool.masterKey(), tool.localDumps());
     }
 
-    private long adopt(Connection connection, long atLeast, SignedDump dump) throws SQLException {
-        return Adoption.adopt(connection, atLeast, tool.config().directory().restoreWindow(),
-                "the dump " + dump.id() + " of " + Formats.utc(dump.at()));
-    }
-
-    private long asOwner(Database.Work<Long> work) {
-        return location.asOwner(owner -> new Database(owner).inTransaction(work));
+    /** Uses one transaction, because nodes may be using the directory. Returns the new epoch. */
+    private long loadAndAdopt(SignedDump dump, DumpRestore rows, long atLeast) {
+        String runner = Migrations.roleOf(location.database());
+        return location.asOwner(owner -> new Database(owner).inTransaction(connection -> {
+            rows.run(connection, runner);
+            return Adoption.adopt(connection, atLeast, tool.config().directory().restoreWindow(),
+                    "the dump " + dump.id() + " of " + Formats.utc(dump.at()));
+        }));
     }
 }

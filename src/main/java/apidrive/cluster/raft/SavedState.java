@@ -32,6 +32,7 @@ import io.microraft.persistence.RestoredRaftState;
 record SavedState(UUID group, UUID id, int term, Optional<RaftEndpoint> vote, Optional<SnapshotChunk> snapshot,
         List<LogEntry> entries) {
     private static final String FILE = "state";
+    private static final int FORMAT = 1;
 
     /** The state of a node that waits to be added. */
     static SavedState empty(UUID group, UUID id) {
@@ -59,6 +60,9 @@ record SavedState(UUID group, UUID id, int term, Optional<RaftEndpoint> vote, Op
             return Optional.empty();
         }
         Fields state = Fields.parse(lines.get(1));
+        if (state.integer("Format") != FORMAT) {
+            throw new IllegalStateException("The Raft state in " + folder + " is newer than this build.");
+        }
         return Optional.of(new SavedState(state.uuid("Group"), state.uuid("Id"), state.integer("Term"),
                 state.optional("Vote").map(LogCodec::readEndpoint),
                 state.optional("Snapshot").map(LogCodec::readSnapshot), state.list("Entries", LogCodec::readEntry)));
@@ -84,7 +88,7 @@ record SavedState(UUID group, UUID id, int term, Optional<RaftEndpoint> vote, Op
     /** Replaces the file atomically; it is on disk when this returns. */
     void write(Path folder) throws IOException {
         String text = Fields.toBase64(new Document().with("Group", group.toString()).with("Id", id.toString())
-                .with("Term", term).with("Vote", vote.map(LogCodec::write).orElse(null))
+                .with("Format", FORMAT).with("Term", term).with("Vote", vote.map(LogCodec::write).orElse(null))
                 .with("Snapshot", snapshot.map(LogCodec::write).orElse(null))
                 .with("Entries", entries.stream().map(LogCodec::write).toList()));
         SecretFile.replace(folder.resolve(FILE), List.of(checksum(text), text));

@@ -42,6 +42,8 @@ import apidrive.common.wire.NodeId;
  */
 public final class RequestSigner {
     static final String NETWORK = "Apidrive-Network";
+    /** The version of all calls between peers. */
+    static final String PROTOCOL = "Apidrive-Protocol";
     static final String PARTITIONS = "Apidrive-Partitions";
     /** The public key of the sender, whose hash is its id. */
     public static final String SENDER = "Apidrive-Node";
@@ -53,6 +55,7 @@ public final class RequestSigner {
     static final String DIGEST = "Apidrive-Digest";
     /** The signature in a call; an HMAC in an answer. */
     public static final String PROOF = "Apidrive-Proof";
+    private static final String VERSION = "1";
     private static final String ALGORITHM = "HmacSHA256";
     private static final String CALL = "apidrive peer call";
     private static final String ANSWER = "apidrive peer answer";
@@ -142,6 +145,7 @@ public final class RequestSigner {
         random.nextBytes(nonce);
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(NETWORK, network);
+        fields.put(PROTOCOL, VERSION);
         fields.put(PARTITIONS, partitions);
         fields.put(SENDER, publicKey);
         receiver.ifPresent(id -> fields.put(RECEIVER, id.toString()));
@@ -169,6 +173,10 @@ public final class RequestSigner {
         if (!matches(MILLIS, field.apply(TIME)) || !matches(BASE64, field.apply(NONCE))
                 || !matches(BASE64, field.apply(DIGEST)) || !matches(BASE64, field.apply(PROOF))) {
             throw MALFORMED.because("the call is not signed");
+        }
+        if (!VERSION.equals(field.apply(PROTOCOL))) {
+            throw MALFORMED.because("the node that was called knows only version " + VERSION + " of the protocol "
+                    + "between nodes; upgrade it");
         }
         return NodeId.of(bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES));
     }

@@ -17,6 +17,8 @@ import javax.sql.DataSource;
 public final class Database {
     /** How often a transaction runs at most. The loser of a deadlock or of a race usually needs two attempts. */
     public static final int ATTEMPTS = 4;
+    /** After a migration, each connection of a pool may fail once, and the driver then drops its cached plans. */
+    private static final int STALE_PLAN_ATTEMPTS = 100;
 
     /** Work that uses a connection. It runs again from the start if its transaction is retried. */
     @FunctionalInterface
@@ -98,7 +100,9 @@ public final class Database {
             try {
                 return attempt(work);
             } catch (SqlFailure failure) {
-                if (!failure.isWorthRetrying() || attempt == ATTEMPTS) {
+                boolean isRepeated = failure.isStalePlan() ? attempt < STALE_PLAN_ATTEMPTS
+                        : failure.isWorthRetrying() && attempt < ATTEMPTS;
+                if (!isRepeated) {
                     throw failure;
                 }
             }

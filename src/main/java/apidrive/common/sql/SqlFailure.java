@@ -19,6 +19,7 @@ public final class SqlFailure extends RuntimeException {
     private static final String FOREIGN_KEY_VIOLATION = "23503";
     private static final String UNIQUE_VIOLATION = "23505";
 
+    private static final String FEATURE_NOT_SUPPORTED = "0A000";
     private static final String CONNECTION_EXCEPTION = "08000";
     private static final String IDLE_IN_TRANSACTION = "25P03";
 
@@ -87,6 +88,16 @@ public final class SqlFailure extends RuntimeException {
     /** Whether a retry may succeed: the transaction lost a deadlock, or raced with an insert or delete. */
     public boolean isWorthRetrying() {
         return is(SERIALIZATION_FAILURE) || is(DEADLOCK_DETECTED) || is(FOREIGN_KEY_VIOLATION) || is(UNIQUE_VIOLATION);
+    }
+
+    /** Whether the statement gave up on a lock, or lost a deadlock. */
+    boolean isLockConflict() {
+        return is(LOCK_NOT_AVAILABLE) || is(DEADLOCK_DETECTED);
+    }
+
+    /** Whether this may be "cached plan must not change result type": a migration has added a column to the result. */
+    boolean isStalePlan() {
+        return is(FEATURE_NOT_SUPPORTED);
     }
 
     /** The failure of a statement in {@code thrown} or its causes; empty if there is none. */

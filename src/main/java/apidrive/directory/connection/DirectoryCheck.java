@@ -23,6 +23,7 @@ import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Schema;
+import apidrive.common.sql.SchemaVersion;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
@@ -36,11 +37,9 @@ import apidrive.directory.sync.DataFingerprint;
 public final class DirectoryCheck {
     private static final String READ = """
             SELECT id, epoch, COALESCE((SELECT number FROM directory.heartbeat WHERE node = ?), 0), encrypted_key,
-                   is_behind,
-                   (SELECT floor(max(version::numeric)) FROM directory.flyway_schema_history WHERE success),
-                   EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time(),
-                   EXISTS (SELECT FROM directory.backup_restore)
-              FROM directory.identity""";
+                   is_behind, EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time(),
+                   EXISTS (SELECT FROM directory.backup_restore), current_version, oldest_build
+              FROM directory.identity, (%s) AS versions""".formatted(SchemaVersion.query(Schema.DIRECTORY));
     private static final String CREATE =
             "INSERT INTO directory.identity (id, encrypted_key) VALUES (?, ?) ON CONFLICT DO NOTHING";
     private static final String MARK_BEHIND = "UPDATE directory.identity SET is_behind = true WHERE epoch = ?";
@@ -59,12 +58,12 @@ public final class DirectoryCheck {
     record Passed(DirectoryIdentity identity, Instant server, boolean isShared, DirectoryCopies copies) {
     }
 
-    private record Row(Position position, String encryptedKey, boolean isBehind, int version, boolean hasOtherNodes,
-            Instant server, boolean isRestoring) {
+    private record Row(Position position, String encryptedKey, boolean isBehind, SchemaVersion version,
+            boolean hasOtherNodes, Instant server, boolean isRestoring) {
         static Row of(ResultSet row) throws SQLException {
             return new Row(new Position(row.getObject(1, UUID.class), row.getLong(2), row.getLong(3)),
-                    row.getString(4), row.getBoolean(5), row.getInt(6), row.getBoolean(7), Instants.instant(row, 8),
-                    row.getBoolean(9));
+                    row.getString(4), row.getBoolean(5), SchemaVersion.of(row), row.getBoolean(6),
+                    Instants.instant(row, 7), row.getBoolean(8));
         }
     }
 
@@ -78,7 +77,7 @@ public final class DirectoryCheck {
     private final MasterKey masterKey;
     private Optional<DirectoryState> last = Optional.empty();
     private Decrypted decrypted;  // null until the first success
-    private int version;  // of the schema; 0 until it is migrated
+    private int version;  // of the schema in this build; 0 until it is migrated
     private boolean isCompared;  // with the dumps of the peers
 
     public DirectoryCheck(DirectorySource source, NodeId self, KnownDirectory known, MasterKey masterKey) {
@@ -189,11 +188,13 @@ public final class DirectoryCheck {
         });
     }
 
-    private void requireVersion(int found) {
-        if (found != version) {
-            String detail = "expected migration " + version + ", found " + found;
-            version = found < version ? 0 : version;  // a restored backup of an earlier build is migrated
-            throw new DirectoryRefusal(UNKNOWN_SCHEMA, detail);
+    private void requireVersion(SchemaVersion found) {
+        found.refusalOf(version).ifPresent(reason -> {
+            throw new DirectoryRefusal(UNKNOWN_SCHEMA, reason);
+        });
+        if (found.current() < version) {
+            version = 0;  // the next check migrates the restored backup of an earlier build
+            throw new DirectoryRefusal(UNKNOWN_SCHEMA, "the schema has gone back to version " + found.current());
         }
     }
 

@@ -69,7 +69,7 @@ public final class Adoption {
     }
 
     /** Skips one gap for each epoch, so that restoring the same backup twice gives other ids. */
-    private static void advanceSequences(Connection connection, long epochs) throws SQLException {
+    static void advanceSequences(Connection connection, long epochs) throws SQLException {
         List<Sequence> sequences = Sql.rows(connection, SEQUENCES, row ->
                 new Sequence(row.getString(1), row.getString(2), row.getBoolean(3) ? BIGINT_GAP : INTEGER_GAP));
         for (Sequence sequence : sequences) {

@@ -16,7 +16,7 @@ final class DirectoryTables {
     private static final Set<String> SHORT_LIVED = Set.of("copy_report", "weak_pin", "full_node",
             "heartbeat", "session", "sign_in_failure", "lock",
             "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin", "release_count",
-            "thumbnail");
+            "thumbnail", "moved_entry");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
             "data_fingerprint");
@@ -37,9 +37,7 @@ final class DirectoryTables {
     /** Returns the names of the tables in a dump, each after the tables that its foreign keys refer to. */
     static List<String> dumped(Connection connection) throws SQLException {
         Map<String, List<String>> left = parentsByTable(connection);
-        left.keySet().removeAll(SHORT_LIVED);
-        left.keySet().removeAll(UNTOUCHED);
-        left.keySet().removeAll(DERIVED);
+        left.keySet().removeIf(table -> !isDumped(table));
         List<String> ordered = new ArrayList<>();
         while (!left.isEmpty()) {
             String next = left.keySet().stream().filter(table -> ordered.containsAll(left.get(table))).findFirst()
@@ -51,20 +49,27 @@ final class DirectoryTables {
         return ordered;
     }
 
+    static boolean isDumped(String table) {
+        return !SHORT_LIVED.contains(table) && !UNTOUCHED.contains(table) && !DERIVED.contains(table);
+    }
+
     /** Returns the names of the tables that a restore or an adoption empties. */
     static List<String> shortLived(Connection connection) throws SQLException {
         return parentsByTable(connection).keySet().stream().filter(SHORT_LIVED::contains).toList();
     }
 
-    /** Returns the names of the tables that loading a dump empties, although it has no rows for them. */
+    /** Returns the names of the tables that loading a dump empties. */
     static List<String> emptiedByLoad(Connection connection) throws SQLException {
-        return parentsByTable(connection).keySet().stream()
-                .filter(table -> SHORT_LIVED.contains(table) || DERIVED.contains(table)).toList();
+        return parentsByTable(connection).keySet().stream().filter(table -> !UNTOUCHED.contains(table)).toList();
     }
 
     /** Returns the name as a statement needs it. */
     static String qualified(String table) {
-        return "directory.\"" + table.replace("\"", "\"\"") + "\"";
+        return "directory." + quoted(table);
+    }
+
+    static String quoted(String identifier) {
+        return "\"" + identifier.replace("\"", "\"\"") + "\"";
     }
 
     private static Map<String, List<String>> parentsByTable(Connection connection) throws SQLException {

@@ -13,30 +13,27 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.SchemaVersion;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.secret.MasterKey;
-import org.postgresql.PGConnection;
-import org.postgresql.copy.CopyManager;
 
 /**
  * A file with all lasting tables of the directory, and nothing of a node. It is an {@link EncryptedFile} around a ZIP
- * archive: first the schema's version, then each table in the text format of COPY. The methods throw
+ * archive: first the schema's version, then each table as a {@link TableText}. The methods throw
  * {@link UncheckedIOException} if the file is damaged or was written with another master key.
  */
 public final class Dump {
     private static final String VERSION_ENTRY = "schema-version";
     private static final int MAX_VERSION_BYTES = 9;
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
-    private static final String VERSION =
-            "SELECT floor(max(version::numeric)) FROM directory.flyway_schema_history WHERE success";
     private static final String SUMMARY = """
             SELECT id, epoch, now(), (SELECT count(*) FROM directory.entry WHERE version IS NOT NULL)
               FROM directory.identity""";
@@ -63,16 +60,21 @@ public final class Dump {
         this.masterKey = masterKey;
     }
 
-    /** Makes a transaction that has just begun a snapshot without a statement timeout. */
+    /**
+     * Makes a transaction that has just begun a snapshot without a statement timeout. It locks the tables first: to
+     * an older snapshot, a table looks empty after a restore has truncated it, or a migration has rewritten it.
+     */
     public static void beginSnapshot(Connection connection) throws SQLException {
+        List<String> tables = DirectoryTables.dumped(connection);
+        connection.rollback();  // the query has taken a snapshot, which SET and LOCK do not
         Sql.run(connection, SNAPSHOT);
+        Sql.run(connection, TableText.SETTINGS);
         TimeLimit.removeStatementTimeout(connection);
+        Sql.run(connection, "LOCK " + names(tables) + " IN ACCESS SHARE MODE");
     }
 
     /** Writes the file from scratch. The connection must be in a {@linkplain #beginSnapshot snapshot}. */
     public Summary write(Connection connection) throws SQLException {
-        // A concurrent restore truncates the tables, which an older snapshot then sees as empty. It must wait for
-        // the lock that this statement takes, or else the statement finds no row.
         Summary summary = Sql.first(connection, SUMMARY, row -> new Summary(row.getObject(1, UUID.class),
                 row.getLong(2), Instants.instant(row, 3), row.getLong(4)))
                 .orElseThrow(() -> new IllegalStateException("The database has no directory."));
@@ -95,21 +97,21 @@ public final class Dump {
 
     /**
      * Replaces all rows of the directory with those of the dump. No node uses them until {@link Adoption#adopt}. The
-     * connection must use the owner role and be in a transaction, which is safe to retry. Throws IllegalStateException
-     * unless the schema has the dump's {@linkplain #schemaVersion version}.
+     * connection must use the owner role and be in a transaction, which is safe to retry. The schema must have the
+     * dump's {@linkplain #schemaVersion version}; {@link DumpRestore} sees to that.
      */
     public void load(Connection connection) throws SQLException {
         try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, masterKey))) {
-            requireVersion(connection, readVersion(zip));
-            List<String> tables = DirectoryTables.dumped(connection);
+            readVersion(zip);
             TimeLimit.removeStatementTimeout(connection);
             Sql.run(connection, UNPROTECT_AUDIT);
-            Sql.run(connection, Stream.concat(tables.stream(), DirectoryTables.emptiedByLoad(connection).stream())
-                    .map(DirectoryTables::qualified).collect(joining(", ", "TRUNCATE ", "")));
+            Sql.run(connection, "TRUNCATE " + names(DirectoryTables.emptiedByLoad(connection)));
             Sql.run(connection, PROTECT_AUDIT);
             Sql.run(connection, MARK_LOADING);
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                copy(connection).copyIn("COPY " + qualified(entry.getName()) + " FROM STDIN", zip);
+                if (DirectoryTables.isDumped(entry.getName())) {  // an older node dumps a newer build's caches too
+                    TableText.load(connection, entry.getName(), zip);
+                }
             }
             Sql.run(connection, MARK_BEHIND);
         } catch (IOException e) {
@@ -121,10 +123,10 @@ public final class Dump {
         ZipOutputStream zip = new ZipOutputStream(out);
         zip.setLevel(Deflater.BEST_SPEED);  // most bytes are hashes and keys
         zip.putNextEntry(new ZipEntry(VERSION_ENTRY));
-        zip.write(Integer.toString(version(connection)).getBytes(US_ASCII));
+        zip.write(Integer.toString(SchemaVersion.read(connection, Schema.DIRECTORY).current()).getBytes(US_ASCII));
         for (String table : DirectoryTables.dumped(connection)) {
             zip.putNextEntry(new ZipEntry(table));
-            copy(connection).copyOut("COPY " + qualified(table) + " TO STDOUT", zip);
+            TableText.write(connection, table, zip);
         }
         zip.finish();
     }
@@ -134,20 +136,7 @@ public final class Dump {
         return Integer.parseInt(new String(zip.readNBytes(MAX_VERSION_BYTES), US_ASCII));
     }
 
-    private static void requireVersion(Connection connection, int dumped) throws SQLException {
-        int present = version(connection);
-        if (dumped != present) {
-            throw new IllegalStateException("The dump has schema version " + dumped + ", but the database has "
-                    + present + (dumped > present ? ". Use the build that wrote the dump, or a later one."
-                    : ". Restore it into an empty database, or run DROP SCHEMA directory CASCADE first."));
-        }
-    }
-
-    private static int version(Connection connection) throws SQLException {
-        return Sql.first(connection, VERSION, row -> row.getInt(1)).orElseThrow();
-    }
-
-    private static CopyManager copy(Connection connection) throws SQLException {
-        return connection.unwrap(PGConnection.class).getCopyAPI();
+    private static String names(List<String> tables) {
+        return tables.stream().map(DirectoryTables::qualified).collect(joining(", "));
     }
 }

@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.sql.SQLException;
+import java.util.Arrays;
 import javax.crypto.Cipher;
 import javax.crypto.CipherInputStream;
 import javax.crypto.CipherOutputStream;
@@ -28,11 +29,12 @@ import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.Secret;
 
 /**
- * A file that only the master key opens. It begins with a random key of its own, encrypted with the master key. Then
- * follow 16 random bytes, the content encrypted with AES-256-CTR (NIST SP 800-38A), and the HMAC-SHA256 of these two
- * (RFC 2104). The keys of both algorithms are derived from the file's key.
+ * A file that only the master key opens. It begins with a line that names its format, and a random key of its own,
+ * encrypted with the master key. Then follow 16 random bytes, the content encrypted with AES-256-CTR (NIST SP 800-38A),
+ * and the HMAC-SHA256 of these two (RFC 2104). The keys of both algorithms are derived from the file's key.
  */
 final class EncryptedFile {
+    private static final byte[] FORMAT = "apidrive dump 1\n".getBytes(US_ASCII);
     private static final String HMAC = "HmacSHA256";
     private static final String CIPHER = "AES/CTR/NoPadding";
     private static final int IV_BYTES = 16;
@@ -54,6 +56,7 @@ final class EncryptedFile {
         new SecureRandom().nextBytes(iv);
         Mac mac = mac(key(fileKey, "authentication"));
         try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            out.write(FORMAT);
             out.writeUTF(masterKey.encrypt(fileKey));
             OutputStream authenticated = new FilterOutputStream(out) {
                 @Override
@@ -87,10 +90,13 @@ final class EncryptedFile {
         long header;
         long content;
         try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            if (!Arrays.equals(in.readNBytes(FORMAT.length), FORMAT)) {
+                throw new IOException("the dump is damaged, or its format is newer than this build");
+            }
             String encryptedKey = in.readUTF();
             fileKey = masterKey.decrypt(encryptedKey)
                     .orElseThrow(() -> new IOException("the dump was written with another master key"));
-            header = Short.BYTES + encryptedKey.length();
+            header = FORMAT.length + Short.BYTES + encryptedKey.length();
             content = Files.size(file) - header - IV_BYTES - MAC_BYTES;
             Mac mac = mac(key(fileKey, "authentication"));
             for (long left = content + IV_BYTES; left > 0;) {

@@ -25,10 +25,10 @@ public final class LogSearch {
     private static final Instant END = Instant.parse("9999-01-01T00:00:00Z");
     private static final Pattern CURSOR = Pattern.compile("(\\d{1,17})-(\\d{1,18})");
     private static final String SEARCH = """
-            SELECT *, (SELECT name FROM directory.space WHERE space = change.space) AS space_name
-              FROM (SELECT *, actor = COALESCE(?, actor) AND action = COALESCE(?, action)
-                              AND strpos(lower(concat_ws(E'\\n', path, old_path)), lower(?)) > 0 AS is_match
-                      FROM (SELECT *, row_number() OVER (ORDER BY at DESC, number DESC) AS step
+            SELECT (SELECT name FROM directory.space WHERE space = change.space) AS space_name, *
+              FROM (SELECT actor = COALESCE(?, actor) AND action = COALESCE(?, action)
+                           AND strpos(lower(concat_ws(E'\\n', path, old_path)), lower(?)) > 0 AS is_match, *
+                      FROM (SELECT row_number() OVER (ORDER BY at DESC, number DESC) AS step, *
                               FROM directory.change
                              WHERE (?::integer IS NULL OR space = ?) AND at >= ? AND at < ? AND (at, number) < (?, ?)
                              ORDER BY at DESC, number DESC LIMIT %1$d) AS examined) AS change

@@ -24,7 +24,7 @@ public record Link(ProviderKind kind, Person person, Optional<String> account, O
         Optional<Instant> signedInAt, boolean isPaused, Given given) {
     /** Finds the links of the providers' current issuers. {@link #of} reads its rows. */
     static final String SELECT = """
-            SELECT link.*, account.name AS account_name, is_paused
+            SELECT account.name AS account_name, is_paused, link.*
               FROM directory.provider_link AS link JOIN directory.provider USING (kind, issuer)
               LEFT JOIN directory.account USING (account)
             """;

@@ -23,7 +23,7 @@ import apidrive.directory.s3.LifecycleRule.Noncurrent;
 record LifecycleRows(Connection connection, int space, long bucket) {
     /** Suspended rules are hidden. Clients add a rule to those that they have read, and would keep an intruder's. */
     private static final String SELECT = """
-            SELECT rule.*, tags::text AS tag_text
+            SELECT tags::text AS tag_text, rule.*
               FROM directory.lifecycle JOIN directory.lifecycle_rule AS rule USING (space, bucket)
              WHERE space = ? AND bucket = ? AND NOT is_suspended AND %s ORDER BY number""";
     private static final String ALL = SELECT.formatted("true");

@@ -31,10 +31,10 @@ public record Webhook(UUID id, int space, FilePath folder, URI url, String encry
     static final String HEAD = "(SELECT COALESCE(max(position), 0) FROM directory.change WHERE space = webhook.space)";
     /** The query that {@link #of} reads, without its WHERE clause. */
     static final String SELECT = """
-            SELECT webhook.*, (SELECT name FROM directory.space WHERE space = webhook.space) AS space_name,
+            SELECT (SELECT name FROM directory.space WHERE space = webhook.space) AS space_name,
                    %s AS is_stopped, %s + 1 - position AS behind,
                    (SELECT at FROM directory.change WHERE space = webhook.space AND position >= webhook.position
-                     ORDER BY position LIMIT 1) AS behind_since
+                     ORDER BY position LIMIT 1) AS behind_since, webhook.*
               FROM directory.webhook
             """.formatted(IS_SUSPENDED, HEAD);
 

@@ -29,6 +29,9 @@ import apidrive.directory.secret.MasterKey;
  * @param bytes     about how many bytes the items of the catalog have
  */
 public record Snapshot(String directory, Instant time, long bytes) {
+    /** The version of this archive, of segments and of restore points, which change together. */
+    public static final int FORMAT = 1;
+
     private static final String SUMMARY = "summary.json";
     private static final String DUMP = "directory.dump";
     private static final String CATALOG = "catalog";
@@ -43,7 +46,7 @@ public record Snapshot(String directory, Instant time, long bytes) {
             Document summary = directory.inTransaction(connection -> {
                 Dump.beginSnapshot(connection);
                 Dump.Summary dumped = new Dump(dump, masterKey).write(connection);
-                return new Document().with("Directory", dumped.directory().toString())
+                return new Document().with("Format", FORMAT).with("Directory", dumped.directory().toString())
                         .with("Time", dumped.at().truncatedTo(ChronoUnit.SECONDS).toString())
                         .with("Bytes", BackupCatalog.write(connection, catalog));
             });
@@ -67,6 +70,9 @@ public record Snapshot(String directory, Instant time, long bytes) {
     public static Snapshot unpack(Path archive, Path dump, Path catalog) throws IOException {
         try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
             Document summary = Format.JSON.readDocument(next(zip, SUMMARY).readNBytes(MAX_SUMMARY_BYTES));
+            if (summary.number("Format").orElse(0) != FORMAT) {
+                throw new IOException("the server writes backups in another format; use the server's build");
+            }
             Files.copy(next(zip, DUMP), dump);
             Files.copy(next(zip, CATALOG), catalog);
             return new Snapshot(summary.text("Directory").orElseThrow(),

@@ -55,7 +55,7 @@ public final class OwnerUsage {
     private static final String DELETE_LEASES = "DELETE FROM directory.leased_chunks WHERE owner <> ALL (?)";
     private static final String SAVE_LEASES = """
             INSERT INTO directory.leased_chunks
-            SELECT * FROM unnest(?::text[], ?::bigint[]) EXCEPT SELECT * FROM directory.leased_chunks
+            SELECT * FROM unnest(?::text[], ?::bigint[]) EXCEPT SELECT owner, chunks FROM directory.leased_chunks
                 ON CONFLICT (owner) DO UPDATE SET chunks = excluded.chunks""";
 
     /**

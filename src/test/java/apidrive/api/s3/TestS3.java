@@ -46,7 +46,7 @@ public final class TestS3 implements AutoCloseable {
     }
 
     /** Returns a new client that does not retry. The caller closes it. */
-    static S3Client client(TestNode endpoint, AwsBasicCredentials key) {
+    public static S3Client client(TestNode endpoint, AwsBasicCredentials key) {
         return S3Client.builder().endpointOverride(endpoint.uri("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
                 .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())).build();

@@ -54,7 +54,7 @@ class RequestSignerTest {
         assertRefused(Problem.FOREIGN_NETWORK, receiver, Map.of());
         assertRefused(Problem.WRONG_RECEIVER, signer("net", KEY, NodeKey.generate(new SecureRandom())), fields);
         for (String name : List.of(RequestSigner.SENDER, RequestSigner.TIME, RequestSigner.NONCE, RequestSigner.DIGEST,
-                RequestSigner.PROOF)) {
+                RequestSigner.PROOF, RequestSigner.PROTOCOL)) {
             assertRefused(Problem.MALFORMED, receiver, with(fields, name, null));
             assertRefused(Problem.MALFORMED, receiver, with(fields, name, "A".repeat(1_000)));
         }

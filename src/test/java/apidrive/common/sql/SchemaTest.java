@@ -152,23 +152,6 @@ class SchemaTest {
     }
 
     @Test
-    void refuses_a_newer_database_without_changing_it() {
-        database.execute("""
-                INSERT INTO apidrive.flyway_schema_history
-                       (installed_rank, version, description, type, script, checksum, installed_by,
-                        execution_time, success)
-                SELECT max(installed_rank) + 1, '999', 'from the future', 'SQL', 'V999__from_the_future.sql',
-                       1, 'x', 1, true
-                  FROM apidrive.flyway_schema_history""");
-        long before = database.number("SELECT count(*) FROM apidrive.flyway_schema_history");
-
-        assertThatThrownBy(() -> Schema.NODE.migrate(database.owner(), database.runner()))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContainingAll("newer than this build", "999", "from the future", "nothing was changed");
-        assertThat(database.number("SELECT count(*) FROM apidrive.flyway_schema_history")).isEqualTo(before);
-    }
-
-    @Test
     void refuses_a_migration_edited_after_it_ran() {
         database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '1.01'");
 

@@ -2,17 +2,26 @@ package apidrive.directory.dump;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
+import apidrive.common.sql.Sql;
 import apidrive.directory.secret.MasterKey;
+import apidrive.testing.LaterBuild;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,20 +128,87 @@ class DumpTest {
     }
 
     @Test
-    void loads_the_dump_of_an_earlier_schema_into_an_empty_database() {
-        try (TestDatabase old = TestDatabase.empty(); TestDatabase restored = TestDatabase.empty()) {
-            Schema.DIRECTORY.migrateTo(old.owner(), 1);
-            old.execute(IDENTITY + ";" + ACCOUNT.formatted("eve"));
-            write(old);
-            old.execute("UPDATE directory.flyway_schema_history SET version = '2' WHERE version = '1.01'");
-            assertThatThrownBy(() -> new Database(old.owner()).run(dump::load)).hasMessageContaining("version 1");
+    void a_later_build_restores_into_an_empty_or_an_upgraded_database(@TempDir Path folder) {
+        write(database);
+        Migrations later = LaterBuild.with(Schema.DIRECTORY, folder, "change", """
+                ALTER TABLE directory.account RENAME display_name TO title;
+                ALTER TABLE directory.account ADD initial text;
+                UPDATE directory.account SET initial = left(name, 1);
+                ALTER TABLE directory.account ALTER initial SET NOT NULL""");
+        later.migrate(database.owner(), database.runner());
+        database.execute("UPDATE directory.account SET title = 'a mistake'");
 
-            Schema.DIRECTORY.migrateTo(restored.owner(), dump.schemaVersion());
-            new Database(restored.owner()).run(dump::load);
-            Schema.DIRECTORY.migrate(restored.owner(), restored.runner());
+        try (TestDatabase empty = TestDatabase.empty()) {
+            for (TestDatabase target : List.of(empty, database)) {
+                restore(new DumpRestore(dump, later), target);
 
-            assertThat(new Database(restored.runner()).rows(ACCOUNTS, row -> row.getString(1))).containsExactly("eve");
+                assertThat(new Database(target.runner()).rows("SELECT initial || title FROM directory.account",
+                        row -> row.getString(1))).containsExactly("aName");
+            }
         }
+    }
+
+    @Test
+    void an_earlier_dump_takes_the_schema_back_to_its_build(@TempDir Path folder) {
+        write(database);
+        LaterBuild.with(Schema.DIRECTORY, folder, "rename", "ALTER TABLE directory.account RENAME TO person")
+                .migrate(database.owner(), database.runner());
+
+        restore(new DumpRestore(dump), database);
+
+        assertThat(database.texts(ACCOUNTS)).containsExactly("ada");
+    }
+
+    @Test
+    void a_failed_restore_leaves_the_present_directory(@TempDir Path folder) {
+        write(database);
+        database.execute("UPDATE directory.account SET name = 'bob'");
+        Migrations later = LaterBuild.with(Schema.DIRECTORY, folder, "check",
+                "ALTER TABLE directory.account ADD CHECK (name <> 'ada')");
+        later.migrate(database.owner(), database.runner());
+
+        assertThatThrownBy(() -> restore(new DumpRestore(dump, later), database)).hasMessageContaining("violated");
+
+        assertThat(database.texts(ACCOUNTS)).containsExactly("bob");
+    }
+
+    @Test
+    void the_dump_of_a_later_schema_is_complete_and_needs_that_build(@TempDir Path folder) {
+        Migrations later =
+                LaterBuild.with(Schema.DIRECTORY, folder, "add", "ALTER TABLE directory.account ADD a text");
+        later.migrate(database.owner(), database.runner());
+        database.execute("UPDATE directory.account SET a = 'dumped'");
+        write(database);
+        database.execute("UPDATE directory.account SET a = NULL");
+
+        assertThatThrownBy(() -> restore(new DumpRestore(dump), database)).hasMessageContaining("dump is newer");
+        restore(new DumpRestore(dump, later), database);
+
+        assertThat(database.texts("SELECT a FROM directory.account")).containsExactly("dumped");
+    }
+
+    @Test
+    void has_the_rows_of_a_table_that_a_migration_rewrites_meanwhile() throws SQLException {
+        try (Connection migration = database.owner().getConnection()) {
+            migration.setAutoCommit(false);
+            Sql.run(migration, "ALTER TABLE directory.account ADD luck float DEFAULT random()");
+            CompletableFuture<Void> written = CompletableFuture.runAsync(() -> write(database));
+            await().until(() -> database.number("SELECT count(*) FROM pg_stat_activity "
+                    + "WHERE datname = current_database() AND wait_event_type = 'Lock'") > 0);
+            migration.commit();
+            written.join();
+        }
+
+        new Database(database.owner()).run(dump::load);
+
+        assertThat(database.texts(ACCOUNTS)).containsExactly("ada");
+    }
+
+    @Test
+    void refuses_a_later_format() throws IOException {
+        Files.writeString(file, "apidrive dump 2\n");
+
+        assertThatThrownBy(dump::schemaVersion).hasMessageContaining("newer than this build");
     }
 
     @Test
@@ -146,6 +222,10 @@ class DumpTest {
         Files.write(file, bytes);
 
         assertThatThrownBy(dump::schemaVersion).isInstanceOf(UncheckedIOException.class);
+    }
+
+    private static void restore(DumpRestore restore, TestDatabase target) {
+        new Database(target.owner()).run(connection -> restore.run(connection, TestDatabase.RUNNER));
     }
 
     private void write(TestDatabase from) {

@@ -7,6 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 import apidrive.directory.secret.MasterKey;
@@ -27,13 +30,19 @@ public final class PlainDump {
             new Dump(file, key).write(connection);
             connection.rollback();
         }
-        StringBuilder text = new StringBuilder();
+        String text = String.join("", entries(file, key).values());
+        Files.delete(file);
+        return text;
+    }
+
+    /** Returns the text of each entry of a dump, by its name. */
+    public static Map<String, String> entries(Path file, MasterKey key) throws IOException {
+        Map<String, String> texts = new LinkedHashMap<>();
         try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, key))) {
-            while (zip.getNextEntry() != null) {
-                text.append(new String(zip.readAllBytes(), UTF_8));
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                texts.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));
             }
         }
-        Files.delete(file);
-        return text.toString();
+        return texts;
     }
 }
