@@ -13,6 +13,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.TemporaryFiles;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
@@ -130,7 +131,7 @@ public final class BackupRestore {
         long start = System.nanoTime();
         Database directory = node.directory().database();
         RestoreRows rows = new RestoreRows(directory);
-        Path folder = DiskFiles.createTemporaryFolder();
+        Path folder = TemporaryFiles.createFolder();
         try (ChunkTarget target = plan.nodes() == 1 ? new OneNode(config, node)
                 : RunningNetwork.connect(config, plan.nodes(), point.summary().slots());
              Progress progress = console.progress("restore", point.summary().bytes())) {

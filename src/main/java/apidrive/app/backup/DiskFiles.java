@@ -35,11 +35,6 @@ final class DiskFiles {
         return folder;
     }
 
-    /** Creates a private folder. Its name makes the next command delete it if this process is killed. */
-    static Path createTemporaryFolder() throws IOException {
-        return Files.createTempDirectory("apidrive-" + ProcessHandle.current().pid() + "-");
-    }
-
     /** Returns the entries of a folder, sorted; none if it does not exist. */
     static List<Path> list(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {

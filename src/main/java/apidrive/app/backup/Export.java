@@ -23,6 +23,7 @@ import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
+import apidrive.common.config.TemporaryFiles;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
@@ -54,7 +55,7 @@ public final class Export {
 
     /** Exports from a restore point, whose dump it loads into a temporary PostgreSQL; returns whether all is there. */
     public boolean fromBackup(Path folder, Optional<Integer> number) throws IOException {
-        Path temporary = DiskFiles.createTemporaryFolder();
+        Path temporary = TemporaryFiles.createFolder();
         try (PointReader point = new PointReader(folder, number)) {
             Dump dump = point.dump(config);
             try (NodeDatabase scratch = NodeDatabase.joinOrCreate(embeddedIn(temporary))) {

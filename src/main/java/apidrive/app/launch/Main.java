@@ -102,17 +102,21 @@ public final class Main {
         return jars.toArray(URL[]::new);
     }
 
-    /** Deletes the folders that killed processes left behind. Skips those of other users. */
+    /** Deletes the folders and files that killed processes left behind. Skips those of other users. */
     private static void deleteStaleFolders(Path parent) throws IOException {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, FOLDER_PREFIX + "*")) {
             for (Path folder : folders) {
                 Matcher name = FOLDER.matcher(folder.getFileName().toString());
-                if (name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()
-                        && Files.isWritable(folder)) {
+                if (name.matches() && hasEnded(Long.parseLong(name.group(1))) && Files.isWritable(folder)) {
                     delete(folder.toFile());
                 }
             }
         }
+    }
+
+    /** This process has no files yet, so its own id means an earlier one: a container gives each the same id. */
+    private static boolean hasEnded(long pid) {
+        return pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty();
     }
 
     /** Deletes a file or folder. Ignores failures, because another process may be deleting it too. */

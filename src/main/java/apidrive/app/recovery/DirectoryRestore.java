@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import apidrive.app.database.DirectoryLocation;
 import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.app.postgres.Maintenance;
+import apidrive.common.config.TemporaryFiles;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
@@ -56,7 +57,7 @@ public final class DirectoryRestore {
         SignedDump dump = id.map(text -> find(network, text)).orElseGet(() -> newest(network));
         tool.requireOwn(dump.directory());
         try {
-            Path file = Files.createTempFile("apidrive-directory-", ".dump");
+            Path file = TemporaryFiles.createFile();
             try {
                 if (!network.download(dump, file)) {
                     throw new IllegalStateException("No server that answers has an intact copy of the dump "

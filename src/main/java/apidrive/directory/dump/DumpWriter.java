@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.TemporaryFiles;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.wire.Digest;
@@ -63,7 +64,7 @@ public final class DumpWriter {
         Optional<SignedDump> last = local.list().dumps().entrySet().stream().filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey).filter(dump -> begun.dumpedAt().equals(Optional.of(dump.at()))).findAny();
         try {
-            Path file = Files.createTempFile("apidrive-directory-", ".dump");
+            Path file = TemporaryFiles.createFile();
             try {
                 Optional<Written> written = directory.inTransaction(connection ->
                         write(connection, file, last.map(dump -> begun.fingerprint())));

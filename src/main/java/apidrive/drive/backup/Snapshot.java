@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.common.config.TemporaryFiles;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -39,7 +40,7 @@ public record Snapshot(String directory, Instant time, long bytes) {
 
     /** Writes the archive. It passes through temporary files, so that a slow client keeps no transaction open. */
     public static void write(Database directory, MasterKey masterKey, OutputStream out) throws IOException {
-        Path folder = Files.createTempDirectory("apidrive-" + ProcessHandle.current().pid() + "-");
+        Path folder = TemporaryFiles.createFolder();
         Path dump = folder.resolve(DUMP);
         Path catalog = folder.resolve(CATALOG);
         try {
