@@ -40,6 +40,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.history.HistoryJob;
+import apidrive.directory.history.LogCleanupJob;
 import apidrive.directory.inline.InlineUsageJob;
 import apidrive.directory.ldap.LdapJob;
 import apidrive.directory.legacy.Annotations;
@@ -176,6 +177,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(),
                 capacity::ifComplete)));
+        jobs.add(lock.guard(new LogCleanupJob(lock.database())));
         jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new TextSpacesJob(lock.database())));
         jobs.add(lock.guard(new WordIndexJob(lock.database())));

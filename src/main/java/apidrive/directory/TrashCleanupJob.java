@@ -11,20 +11,17 @@ import java.util.UUID;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.history.Places;
 import apidrive.directory.history.Quota;
-import apidrive.directory.log.ChangeTable;
 
 /**
  * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step
- * deletes at most 1,000 files and folders of one space or owner. Once an hour it also deletes old places and log rows.
+ * deletes at most 1,000 files and folders of one space or owner.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
     private static final int OLDER_VERSIONS = 10_000;  // in one step; the files of a batch can have millions
     private static final Duration IDLE = Duration.ofSeconds(1);  // until the next search for deleted folders
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
-    private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
     private static final String TURNS = """
             SELECT space, name, owner FROM directory.trash JOIN directory.space USING (space)
@@ -42,7 +39,6 @@ public final class TrashCleanupJob implements Job {
     private final Database database;
     private final Duration restoreWindow;
     private final CleanupTurns turns;
-    private Instant logCleanedAt = Instant.MIN;
 
     /** {@code restoreWindow} must be the same as for {@link Directory}. */
     public TrashCleanupJob(Database database, Duration restoreWindow) {
@@ -63,11 +59,6 @@ public final class TrashCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        if (!now.isBefore(logCleanedAt.plus(LOG_INTERVAL))) {
-            logCleanedAt = now;  // first, so that a failure does not hold up the trash
-            database.run(connection -> ChangeTable.deleteOld(connection, now));
-            database.run(connection -> Places.deleteExpired(connection, now));
-        }
         return turns.runNext(now) ? PAUSE : IDLE;
     }
 

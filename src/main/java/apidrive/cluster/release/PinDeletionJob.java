@@ -18,7 +18,7 @@ import apidrive.common.wire.ChunkId;
 public final class PinDeletionJob implements Job {
     private static final Duration IDLE = Duration.ofMillis(500);  // the longest time until a deletion begins
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
-    private static final Duration PURGE_INTERVAL = Duration.ofHours(1);
+    private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
     private static final int PURGE_BATCH = 1_000;  // rows per transaction
     private static final int BATCH = 1_000;  // chunks per transaction
     private static final int PINS_PER_STEP = 64;  // pins per step, with one batch each

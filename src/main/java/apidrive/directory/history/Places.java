@@ -28,13 +28,18 @@ public final class Places {
              WHERE space = ? AND parent = ? AND key = ? AND since <= ? AND until > ? ORDER BY since DESC LIMIT 1""";
     private static final String DELETE_EXPIRED = """
             WITH expired AS (
-                DELETE FROM directory.place USING directory.space
-                 WHERE place.space = space.space AND since < until
-                   AND until <= ?::timestamptz - make_interval(days => history_days)
-                RETURNING place.space, until)
-            UPDATE directory.space SET history_since = GREATEST(history_since, until)
-              FROM (SELECT space, max(until) AS until FROM expired GROUP BY space) AS last
-             WHERE space.space = last.space""";
+                DELETE FROM directory.place WHERE ctid = ANY (ARRAY(
+                    SELECT old.ctid FROM directory.space, LATERAL (
+                        SELECT ctid FROM directory.place
+                         WHERE place.space = space.space AND since < until
+                           AND until <= ?::timestamptz - make_interval(days => history_days) ORDER BY until) AS old
+                     LIMIT ?))
+                RETURNING space, until),
+            shortened AS (
+                UPDATE directory.space SET history_since = GREATEST(history_since, until)
+                  FROM (SELECT space, max(until) AS until FROM expired GROUP BY space) AS last
+                 WHERE space.space = last.space)
+            SELECT count(*) FROM expired""";
 
     private Places() {
     }
@@ -45,8 +50,8 @@ public final class Places {
         return Sql.first(connection, FIND, row -> row.getLong(1), space, folder, key, moment, moment);
     }
 
-    /** Deletes the places that were left before the history of their space begins. */
-    public static void deleteExpired(Connection connection, Instant now) throws SQLException {
-        Sql.run(connection, DELETE_EXPIRED, now);
+    /** Deletes up to {@code limit} places that were left before their space's history begins; returns how many. */
+    static int deleteExpired(Connection connection, Instant now, int limit) throws SQLException {
+        return Sql.first(connection, DELETE_EXPIRED, row -> row.getInt(1), now, limit).orElseThrow();
     }
 }

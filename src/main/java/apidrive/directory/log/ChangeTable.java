@@ -40,17 +40,18 @@ public final class ChangeTable {
                              detail, removed, is_marker)
             RETURNING octet_length(objects)""";
     /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
-    private static final String DELETE = """
-            DELETE FROM directory.change AS old
-             WHERE position > 0 AND %s
-               AND (position < (SELECT max(position) FROM directory.change WHERE space = old.space)
-                    OR NOT EXISTS (SELECT FROM directory.space WHERE space = old.space))""";
-    private static final String DELETE_OLD = DELETE.formatted("at < ?");
-    private static final String SHORTEN = DELETE.formatted("""
-            space = ? AND at < (
+    private static final String MAY_DELETE = """
+            position > 0 AND (position < (SELECT max(position) FROM directory.change WHERE space = old.space)
+                              OR NOT EXISTS (SELECT FROM directory.space WHERE space = old.space))""";
+    private static final String DELETE_OLD = """
+            DELETE FROM directory.change WHERE ctid = ANY (ARRAY(
+                SELECT ctid FROM directory.change AS old WHERE %s AND at < ? ORDER BY at, number LIMIT ?))"""
+            .formatted(MAY_DELETE);
+    private static final String SHORTEN = """
+            DELETE FROM directory.change AS old WHERE %s AND space = ? AND at < (
                 SELECT CASE WHEN account IS NULL THEN ?::timestamptz
                             ELSE LEAST(?::timestamptz, ?::timestamptz - make_interval(days => history_days)) END
-                  FROM directory.space WHERE space = ?)""");
+                  FROM directory.space WHERE space = ?)""".formatted(MAY_DELETE);
 
     /** A new row. {@code onListed} gets the bytes of the list of files that the row has for webhooks. */
     public record Row(Caller caller, Event event, LongConsumer onListed) {
@@ -97,9 +98,9 @@ public final class ChangeTable {
                 space);
     }
 
-    /** Deletes rows that are older than a year. */
-    public static void deleteOld(Connection connection, Instant now) throws SQLException {
-        Sql.run(connection, DELETE_OLD, now.minus(RETENTION));
+    /** Deletes up to {@code limit} rows that are older than a year, the oldest first. Returns their number. */
+    public static int deleteOld(Connection connection, Instant now, int limit) throws SQLException {
+        return Sql.run(connection, DELETE_OLD, now.minus(RETENTION), limit);
     }
 
     /** An array of arrays must be rectangular, so each is sent as a text. */

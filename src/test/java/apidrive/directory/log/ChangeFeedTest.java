@@ -7,6 +7,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.sql.PageLimit;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
+import apidrive.directory.history.LogCleanupJob;
 import apidrive.directory.log.ChangeFeed.Batch;
 import apidrive.directory.log.ChangeFeed.Cursor;
 import apidrive.directory.right.Caller;
@@ -84,7 +85,7 @@ class ChangeFeedTest {
         space.put("b", 1);
         space.put("c", 1);
         Cursor last = newest(space.owner);
-        space.runner.run(connection -> ChangeTable.deleteOld(connection, LogFixture.NOW.plus(Duration.ofDays(400))));
+        new LogCleanupJob(space.runner).step(LogFixture.NOW.plus(Duration.ofDays(400)));
 
         assertRefused(space.owner, start, Problem.CURSOR_TOO_OLD);
         assertRefused(space.owner, first, Problem.CURSOR_TOO_OLD);

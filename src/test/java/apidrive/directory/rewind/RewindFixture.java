@@ -17,6 +17,7 @@ import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.history.HistoryJob;
+import apidrive.directory.history.LogCleanupJob;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.listing.Listing;
 
@@ -58,6 +59,7 @@ abstract class RewindFixture extends RowsOnly {
     /** Lets time pass, and the jobs that remove history run. */
     void pass(Duration time) {
         passed = passed.plus(time);
+        new LogCleanupJob(runner).step(directory.now());
         new TrashCleanupJob(runner, WINDOW).step(directory.now());
         HistoryJob job = new HistoryJob(runner, WINDOW, Optional::empty);
         IntStream.range(0, 3).forEach(space -> job.step(directory.now()));

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.backup.RestoreRows;
-import apidrive.directory.log.ChangeTable;
+import apidrive.directory.history.LogCleanupJob;
 import apidrive.directory.log.Fold;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
@@ -188,7 +188,7 @@ class DeliveriesTest extends RowsOnly {
         put(ada, "ada/b/young", 2);
         trash.add(path("ada/b/large/"), ada, NONE);
         Fold.catchUp(runner, "ada");
-        runner.run(connection -> ChangeTable.deleteOld(connection, directory.now()));
+        new LogCleanupJob(runner).step(directory.now());
 
         assertThat(texts(deliver())).containsExactly("log-expired b/", "Put b/young 2", "folder-too-large b/large/");
         assertThat(webhooks.find("ada", id, ada).progress().missedAt()).isPresent();
