@@ -19,12 +19,12 @@ import apidrive.directory.account.ExternalSignIn;
 /** Lets administrators map the groups of a provider to those of the drive. Thread-safe. */
 public final class ProviderGroups {
     private static final String LIST = """
-            SELECT listed.name, account.name, COALESCE(people, 0), is_decided IS NOT NULL
+            SELECT COALESCE(mapped.name, seen.name), account.name, COALESCE(people, 0), is_decided IS NOT NULL
               FROM (SELECT name, group_id, true AS is_decided FROM directory.provider_group WHERE kind = ?) AS mapped
               FULL JOIN (SELECT seen AS name, count(*) AS people
                            FROM directory.provider_link JOIN directory.provider USING (kind, issuer),
                                 unnest(groups) AS seen
-                          WHERE kind = ? GROUP BY seen) AS seen USING (name) AS listed
+                          WHERE kind = ? GROUP BY seen) AS seen USING (name)
               LEFT JOIN directory.account ON account = group_id
              ORDER BY 4 DESC, 3 DESC, 1 LIMIT ?""";
     private static final String DELETE = "DELETE FROM directory.provider_group WHERE kind = ? AND name = ?";
