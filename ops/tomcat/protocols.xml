@@ -10,14 +10,14 @@
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
                maxThreads="50" minSpareThreads="2" acceptCount="200" maxConnections="300"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1"
-               URIEncoding="UTF-8" rejectIllegalHeader="true"/>
+               URIEncoding="UTF-8"/>
     <Connector port="9992" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
                maxThreads="100" minSpareThreads="2" acceptCount="200" maxConnections="300"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1"
-               URIEncoding="UTF-8" rejectIllegalHeader="true"/>
+               URIEncoding="UTF-8"/>
     <Connector port="3001" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
                maxThreads="100" minSpareThreads="2" acceptCount="200" maxConnections="300"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1"
-               URIEncoding="UTF-8" rejectIllegalHeader="true"/>
+               URIEncoding="UTF-8"/>

@@ -25,7 +25,7 @@
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
                maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="1024" maxConnections="2000"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
-               URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"
+               URIEncoding="UTF-8" encodedSolidusHandling="passthrough"
                encodedReverseSolidusHandling="passthrough" relaxedPathChars="[]"/>
     <Engine name="Catalina" defaultHost="localhost">
       <!-- The WAR is deployed once, at startup. -->

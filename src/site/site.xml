@@ -38,6 +38,7 @@
     </menu>
     <menu name="Run a node">
       <item name="Install" href="install.html"/>
+      <item name="Platforms" href="platforms.html"/>
       <item name="Run a network" href="network.html"/>
       <item name="Restore the directory" href="restoring.html"/>
       <item name="Survive the loss of a machine" href="failover.html"/>

@@ -40,7 +40,7 @@ final class Backup {
         }
         double seconds = (System.nanoTime() - began) / 1e9;
         if (dump.exitValue() != 0) {
-            throw new IOException("pg_dump of " + database + " failed");
+            return "pg_dump failed; it must not be older than the embedded PostgreSQL";
         }
         return Markdown.format("%.1f, %.0f, %.0f", seconds, Files.size(file) / 1e6, peak / 1e3);
     }
