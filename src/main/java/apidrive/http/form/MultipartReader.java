@@ -18,6 +18,7 @@ import apidrive.common.wire.Document;
 import apidrive.http.Bodies;
 import org.apache.james.mime4j.MimeException;
 import org.apache.james.mime4j.MimeIOException;
+import org.apache.james.mime4j.stream.DefaultFieldBuilder;
 import org.apache.james.mime4j.stream.EntityState;
 import org.apache.james.mime4j.stream.Field;
 import org.apache.james.mime4j.stream.MimeConfig;
@@ -40,12 +41,12 @@ final class MultipartReader {
     private static final MimeConfig STRICT = MimeConfig.custom().setStrictParsing(true).setMaxContentLen(-1)
             .setMaxLineLen(8_192).setMaxHeaderCount(20).build();
 
-    private final MimeTokenStream tokens = new MimeTokenStream(STRICT);
+    private final MimeTokenStream tokens = new MimeTokenStream(STRICT, null, new OptionalHeader(), null);
     private final Document fields;
     private final boolean fileNameMarksFile;
     private int parts;
     private int fieldBytes;
-    private boolean hasFile;
+    private boolean hasEmptyBarePart;
 
     private MultipartReader(Document fields, boolean fileNameMarksFile) {
         this.fields = fields;
@@ -70,7 +71,13 @@ final class MultipartReader {
         boundary(contentType);
         MultipartReader reader = new MultipartReader(fields, fileNameMarksFile);
         reader.tokens.parseHeadless(in, contentType);
-        return reader.readUpToFile();
+        return reader.readUpToFile().or(reader::emptyFile);
+    }
+
+    /** An empty part without a header is the file only in a form that has no other: Cloudstrype's empty chunk. */
+    private Optional<FilePart> emptyFile() {
+        return Optional.of(new FilePart(Optional.empty(), Optional.empty(), InputStream.nullInputStream()))
+                .filter(file -> hasEmptyBarePart && fileNameMarksFile);
     }
 
     /** In this variant, delimiters lack their two hyphens, and the file has no header and no closing delimiter. */
@@ -96,24 +103,34 @@ final class MultipartReader {
     private Optional<FilePart> readUpToFile() throws IOException {
         for (Optional<Document> header = nextPart(); header.isPresent(); header = nextPart()) {
             String disposition = ";" + header.get().text("Content-Disposition").orElse("");
-            Optional<String> name = parameter(disposition, "name");
+            String name = parameter(disposition, "name").orElse("");
             Optional<String> fileName = Disposition.fileName(disposition);
-            boolean isNameless = fileName.isEmpty() && name.isEmpty();
-            if (isNameless && hasFile && tokens.getInputStream().read() < 0) {
+            PushbackInputStream part = new PushbackInputStream(tokens.getInputStream());
+            if (name.isEmpty() && fileName.isEmpty() && isEmpty(part)) {
+                hasEmptyBarePart |= header.get().members().isEmpty();
                 continue;  // Hifadhi's documentation sends such a part: curl --form =
             }
-            if (fileNameMarksFile && fileName.isPresent() || name.orElse("file").equals("file")) {
-                hasFile = true;
-                return Optional.of(new FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
+            if (name.equals("file") || fileNameMarksFile && (fileName.isPresent() || name.isEmpty())) {
+                return Optional.of(new FilePart(fileName, header.get().text("Content-Type"), new FileBytes(part)));
             }
-            byte[] value = Bodies.read(tokens.getInputStream(), -1, MAX_FIELD_BYTES - fieldBytes);
-            fieldBytes += name.get().length() + value.length;
+            byte[] value = Bodies.read(part, -1, MAX_FIELD_BYTES - fieldBytes);
+            fieldBytes += name.length() + value.length;
             if (fieldBytes > MAX_FIELD_BYTES) {
                 throw TOO_LARGE.because("the fields of a form have at most " + MAX_FIELD_BYTES + " bytes");
             }
-            fields.with(name.get(), new String(value, UTF_8));
+            fields.with(name, new String(value, UTF_8));
         }
         return Optional.empty();
+    }
+
+    private static boolean isEmpty(PushbackInputStream part) throws IOException {
+        try {
+            byte[] first = part.readNBytes(1);
+            part.unread(first);
+            return first.length == 0;
+        } catch (MimeIOException e) {
+            throw invalid(e);
+        }
     }
 
     /** Advances to the body of the next part, and returns its header; empty after the last part. */
@@ -159,10 +176,26 @@ final class MultipartReader {
         return MALFORMED.because("the multipart body is incomplete or invalid", cause);
     }
 
+    /** A part may have no header (RFC 2046 §5.1.1), but mime4j would parse its blank line as a field. */
+    private static final class OptionalHeader extends DefaultFieldBuilder {
+        OptionalHeader() {
+            super(STRICT.getMaxHeaderLen());
+        }
+
+        @Override
+        public RawField build() throws MimeException {
+            return getRaw().length() == 0 ? null : super.build();
+        }
+    }
+
     /** Reads the rest of the form before it reports the end of the file, so a truncated request stores nothing. */
     private final class FileBytes extends BulkInput {
-        private final InputStream part = tokens.getInputStream();
+        private final InputStream part;
         private boolean isEnded;
+
+        FileBytes(InputStream part) {
+            this.part = part;
+        }
 
         @Override
         protected int readSome(byte[] into, int offset, int length) throws IOException {

@@ -29,6 +29,33 @@ class FormTest {
     }
 
     @Test
+    void a_part_without_a_header_is_the_file() throws IOException {
+        for (String data : List.of("hello", " indented", "\tx\r\n\r\ny", "\r\nx", "a: b\r\n\r\nc", "")) {
+            for (String before : List.of("", FIELD)) {
+                assertThat(bytes(read(MULTIPART, before + "--edge\r\n\r\n" + data + "\r\n" + END))).isEqualTo(data);
+            }
+        }
+    }
+
+    @Test
+    void skips_empty_parts_without_a_name_before_and_after_the_file() throws IOException {
+        for (String header : List.of("", "Content-Disposition: form-data\r\n",
+                "Content-Disposition: form-data; name=\"\"\r\n")) {
+            String empty = "--edge\r\n" + header + "\r\n\r\n";
+            String body = empty + FIELD + empty + file("a", "bytes").replace("upload", "file") + empty + END;
+
+            assertThat(bytes(read(MULTIPART, body))).isEqualTo("bytes");
+            assertThat(bytes(Form.readUpToPartNamedFile(MULTIPART,
+                    new ByteArrayInputStream(body.getBytes(ISO_8859_1))))).as("S3").isEqualTo("bytes");
+        }
+    }
+
+    @Test
+    void an_empty_field_without_a_name_is_not_a_file() throws IOException {
+        assertThat(read(MULTIPART, FIELD.replace("mode", "").replace("private", "") + END).file()).isEmpty();
+    }
+
+    @Test
     void keeps_every_byte_of_a_file() throws IOException {
         for (String end : List.of("", "\r", "\n", "\r\n", "\r\n--edg", "\0")) {
             for (int size = 0; size < 9_000; size += size % 4_096 < 3_900 ? 100 : 1) {
