@@ -26,6 +26,8 @@ import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
 import apidrive.client.login.Login;
 import apidrive.client.login.TokenFile;
+import apidrive.client.sos.BlobMirror;
+import apidrive.client.sos.BlobServerOptions;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
 import apidrive.common.wire.Durations;
@@ -41,7 +43,8 @@ import picocli.CommandLine.Parameters;
         "Without a network, uses the servers of the manifest and of --server, and adds new servers to the manifest.",
         "Exit code 0: every chunk has enough copies; 4: a chunk still has too few.",
         "With --daemon, repeats until the process is stopped.",
-        "With --all, checks every chunk of each --server, a thousand at a time."},
+        "With --all, checks every chunk of each --server, a thousand at a time.",
+        "Without manifests, mirrors SOS blobs between the blob servers; if there are none, works like --all."},
         mixinStandardHelpOptions = true)
 final class ReplicateCommand extends Subcommand {
     private static final int MAX_COPIES = 8;
@@ -82,12 +85,24 @@ final class ReplicateCommand extends Subcommand {
     private ExtraServerOptions options;
 
     @Mixin
+    private BlobServerOptions blobServers;
+
+    @Mixin
     private TransferOptions transfer;
+
+    private List<List<ServerUrl>> blobGroups = List.of();
 
     @Override
     public Integer call() throws InterruptedException {
         LocalArguments.require(spec, "to choose the copies of your files, run: apidrive storage policy");
+        if (manifestPaths.isEmpty() && !isAll) {
+            blobGroups = options.servers().isEmpty() ? blobServers.groups() : List.of();
+            isAll = blobGroups.isEmpty() && (!options.servers().isEmpty() || Login.read().isPresent());
+        }
         validate();
+        if (manifestPaths.isEmpty() && blobGroups.isEmpty() && !isAll) {  // no failure in SOS either
+            transfer.note("nothing to replicate: name a manifest, list blob servers in ~/.sos.conf, or log in");
+        }
         Optional<String> token = Optional.ofNullable(tokenFile).map(TokenFile::read);
         Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(TokenFile::read) : token;
         Tokens readTokens = Tokens.forServers(isAll ? options.serversOrDefault() : options.servers(), token);
@@ -113,6 +128,11 @@ final class ReplicateCommand extends Subcommand {
         for (Path path : manifestPaths) {
             report.attempt(path.toString(), () -> replicate(path, clients, report));
         }
+        BlobMirror mirror = new BlobMirror(clients.writing(), report, isVerbose ? transfer::note : line -> { });
+        boolean hasMinimum = spec.commandLine().getParseResult().hasMatchedOption("--min-copies");
+        for (List<ServerUrl> group : blobGroups) {
+            mirror.run(group, hasMinimum ? copies : group.size());
+        }
         return report.finish();
     }
 
@@ -120,8 +140,8 @@ final class ReplicateCommand extends Subcommand {
         if (copies < 1 || copies > MAX_COPIES) {
             throw new ParameterException(spec.commandLine(), "--min-copies must be 1 to " + MAX_COPIES);
         }
-        if (isAll == !manifestPaths.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "give either manifests or --all");
+        if (isAll && !manifestPaths.isEmpty() || blobServers.isGiven() && blobGroups.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "give only one of manifests, --all and --blob-server");
         }
         boolean hasServerAndToken = tokenFile != null && !options.servers().isEmpty();
         if (isAll && !hasServerAndToken && Login.read().isEmpty()) {

@@ -190,7 +190,7 @@ class ReplicateCommandTest {
     @Test
     void requires_manifests_or_servers_with_a_token() {
         String url = servers.get(0).url().toString();
-        for (Object[] more : List.of(new Object[] {}, new Object[] {"--all"}, new Object[] {"--all", "--server", url},
+        for (Object[] more : List.of(new Object[] {"--all"}, new Object[] {"--all", "--server", url},
                 new Object[] {"--all", "--token-file", manifestPath}, new Object[] {manifestPath,
                 "--writer-token-file", manifestPath},
                 new Object[] {manifestPath, "--all", "--server", url, "--token-file", manifestPath})) {

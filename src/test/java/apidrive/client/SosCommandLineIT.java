@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +88,31 @@ class SosCommandLineIT {
                 assertThat(daemon.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).as("SIGTERM ends it").isTrue();
             }
             assertThat(Cli.run("replicate", "--min-copies", 2, "--daemon", 0, manifest).code()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void replicate_without_options_mirrors_the_servers_of_sos_conf() throws Exception {
+        Properties before = (Properties) System.getProperties().clone();
+        try (TestNode one = TestNode.start(); TestNode two = TestNode.start()) {
+            System.setProperty("HOME", folder.toString());
+            TestClient.of(one).post("/blob/note", Cli.bytes(100_000, 1), "X-Author", "ada").is(200);
+            TestClient.of(two).post("/blob/empty", "").is(200);
+            assertThat(Cli.run("replicate", "--verbose").code()).as("no servers").isZero();
+
+            Files.writeString(folder.resolve(".sos.conf"), "[a]\n-: " + one.uri("") + "\n[b]\n-: " + two.uri(""));
+            assertThat(Cli.run("replicate", "--verbose").code()).isZero();
+            assertThat(TestClient.of(two).status("GET", "/blob/note")).as("another group").isEqualTo(404);
+
+            Files.writeString(folder.resolve(".sos.conf"), one.uri("/") + "\n" + two.uri("/sos"));
+            Cli.Run run = Cli.run("replicate", "--verbose");
+            assertThat(run.code()).as(run.err()).isZero();
+            assertThat(run.err()).contains("blob note", "blob empty");
+            assertThat(TestClient.of(two).get("/blob/note").bytes()).isEqualTo(Cli.bytes(100_000, 1));
+            assertThat(TestClient.of(two).get("/blob/note").header("X-Author")).isEqualTo("ada");
+            assertThat(Cli.run("replicate", "-blob-server", one.uri("") + ",127.0.0.1:1").code()).isNotZero();
+        } finally {
+            System.setProperties(before);
         }
     }
 

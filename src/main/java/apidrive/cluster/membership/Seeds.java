@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
+import apidrive.common.config.SeedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

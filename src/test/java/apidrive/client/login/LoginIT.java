@@ -242,7 +242,7 @@ class LoginIT {
         ok("ada", "servers");
         ok("ada", "slots");
         ok("chief", "state", "active");
-        ok("chief", "replicate", "--all", "--min-copies", 1);
+        ok("chief", "replicate", "--min-copies", 1);
         assertThat(failure("ada", "state", "active")).contains("403");
         assertThat(failure("new", "verify", manifest)).contains("401");
     }

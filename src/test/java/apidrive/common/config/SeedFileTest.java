@@ -1,4 +1,4 @@
-package apidrive.cluster.membership;
+package apidrive.common.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package apidrive.cluster.membership;
+package apidrive.common.config;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A text file that lists servers to join. As in the configuration files of SOS, it has either one URL per line, or
+ * A text file that lists servers. As in the configuration files of SOS, it has either one URL per line, or
  * groups: {@code [name]} followed by {@code -: URL} lines. A bracket in any line selects the second format. A weight
  * may follow a URL; {@code #} starts a comment.
  *
- * @param urls   the first of each group, then the second of each, and so on; within a group the larger weight first
+ * @param groups the URLs of each group, the larger weight first
  * @param errors a message for the operator for each invalid line
  */
-public record SeedFile(List<String> urls, List<String> errors) {
+public record SeedFile(List<List<String>> groups, List<String> errors) {
     private static final String NO_GROUP = "";
     private static final Pattern GROUP = Pattern.compile("\\[([^\\[\\]]*)]");
     private static final Pattern GROUPED = Pattern.compile("-\\s*:\\s*(.*)");
@@ -51,14 +51,15 @@ public record SeedFile(List<String> urls, List<String> errors) {
             }
         }
         List<List<String>> sortedGroups = groups.values().stream().map(SeedFile::byWeight).toList();
-        return new SeedFile(interleave(sortedGroups), List.copyOf(errors));
+        return new SeedFile(sortedGroups, List.copyOf(errors));
     }
 
     private static List<String> byWeight(List<Seed> seeds) {
         return seeds.stream().sorted(Comparator.comparingLong(Seed::weight).reversed()).map(Seed::url).toList();
     }
 
-    private static List<String> interleave(List<List<String>> groups) {
+    /** Returns the first URL of each group, then the second of each, and so on. */
+    public List<String> urls() {
         int longest = groups.stream().mapToInt(List::size).max().orElse(0);
         List<String> urls = new ArrayList<>();
         for (int i = 0; i < longest; i++) {
