@@ -10,6 +10,7 @@ import apidrive.api.storage.CloudResource;
 import apidrive.api.storage.ProviderListResource;
 import apidrive.api.storage.ProviderSignIn;
 import apidrive.api.storage.ProviderSignInResource;
+import apidrive.api.storage.SignOutLinkResource;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
@@ -108,6 +109,7 @@ final class StoreModule implements AutoCloseable {
                 new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
                 new LoginThrottle(directory, context.clock()));
         return List.of(new CloudResource(access.authenticator(), stores, clouds),
+                new SignOutLinkResource(access.authenticator(), signIn.sessions()),
                 new ProviderListResource(clouds.providers(), config.url()),
                 new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.url()));
     }

@@ -17,6 +17,7 @@ import apidrive.http.auth.Authenticator;
 import apidrive.piece.cloud.CloudAccounts;
 import apidrive.piece.cloud.Clouds;
 import apidrive.piece.cloud.Grant;
+import apidrive.piece.cloud.Provider;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Turns the code from a provider into a store, a session, or a new account with both. */
@@ -43,6 +44,16 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
         Grant grant = redeem(pending, code, request);
         return accounts.signIn(grant, device).orElseGet(() -> register(grant, device));
+    }
+
+    /**
+     * Returns the first provider with which the account of this address can sign in. That reveals the account, so
+     * each call counts against the client. Throws LOCKED_OUT.
+     */
+    Optional<Provider> firstProvider(String email, HttpServletRequest request) {
+        throttle.count("provider of an e-mail address", authenticator.client(request));
+        return accounts.firstSignInKind(email).flatMap(kind ->
+                clouds.providers().stream().filter(provider -> provider.kind().text().equals(kind)).findFirst());
     }
 
     /** Counts failed codes, because each occupies one of the few places for sign-ins. Throws LOCKED_OUT. */

@@ -19,16 +19,20 @@ import apidrive.directory.secret.Secret;
 import apidrive.directory.store.Stores;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
+import apidrive.http.form.Form;
 import apidrive.piece.cloud.Authorization;
 import apidrive.piece.cloud.Provider;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +65,16 @@ public final class ProviderSignInResource {
     @GET
     public Response choose() {
         return redirect(url + "/account/").build();
+    }
+
+    /** Leads to the form's {@code provider}, or to that of its {@code email}, or else to the sign-in page. */
+    @POST
+    @Consumes(MediaType.WILDCARD)
+    public Response chooseByForm(@Context HttpServletRequest request) {
+        Form form = Form.read(request);
+        return form.text("provider").filter(name -> !name.isEmpty()).map(this::provider)
+                .or(() -> form.text("email").flatMap(email -> signIn.firstProvider(email, request)))
+                .map(provider -> redirect(url + path(provider)).build()).orElseGet(this::choose);
     }
 
     /** Begins to connect a store for a signed-in user, or to sign a visitor in. */
@@ -135,8 +149,8 @@ public final class ProviderSignInResource {
     }
 
     private Provider provider(String name) {
-        return signIn.clouds().providers().stream().filter(provider -> provider.kind().text().equals(name)).findFirst()
-                .orElseThrow(() -> NOT_FOUND.because("this node offers no such provider"));
+        return signIn.clouds().providers().stream().filter(provider -> provider.kind().text().equalsIgnoreCase(name))
+                .findFirst().orElseThrow(() -> NOT_FOUND.because("this node offers no such provider"));
     }
 
     private String next(String wanted) {

@@ -45,7 +45,7 @@ public final class RouteTable {
         /api/drive/favourites/*                     jax-rs    own      client   read     any-case no-store directory
         /api/drive/sign-on/*                        jax-rs    own      client   none     no-store directory
         /api/drive/join                             jax-rs    own      client   none     no-store directory
-        /accounts/login/*                           jax-rs    own      client   read     no-store directory
+        /accounts/{login/*,logout}                  jax-rs    own      client   read     no-store directory
         /health/{live,ready}                        jax-rs    all      health   read
         /metrics                                    jax-rs    all      admin    none
 

@@ -31,6 +31,11 @@ public final class CloudAccounts {
     private static final String SIGNS_IN = """
             SELECT store, space.name FROM directory.store JOIN directory.space USING (space)
              WHERE kind = ? AND settings ->> 'Uid' = ? AND allows_sign_in AND NOT is_draining""";
+    private static final String FIRST_KIND = """
+            SELECT store.kind
+              FROM directory.account JOIN directory.space USING (name) JOIN directory.store USING (space)
+             WHERE email = lower(?) AND allows_sign_in AND NOT is_draining
+             ORDER BY store.created_at LIMIT 1""";
     private static final String ALLOW_SIGN_IN = """
             UPDATE directory.store SET allows_sign_in = true WHERE store = ? AND NOT is_draining""";
 
@@ -95,6 +100,11 @@ public final class CloudAccounts {
                     caller(account, device));
             return Optional.of(session);
         });
+    }
+
+    /** Returns the kind of the oldest store that signs in the account with this e-mail address. */
+    public Optional<String> firstSignInKind(String email) {
+        return database.first(FIRST_KIND, row -> row.getString(1), email.strip());
     }
 
     /** Creates an account with this store, and opens a session. Throws MALFORMED, NAME_TAKEN and LOCKED_OUT. */

@@ -116,6 +116,7 @@ class RightsTableTest {
     private static final List<Row> ROUTES = rows("""
             nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
             nothing | GET storage/providers, GET /accounts/login, GET /accounts/login/{provider}
+            nothing | POST /accounts/login, GET /accounts/logout
             secret  | GET /accounts/login/{provider}/complete, POST join
             secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
             secret  | POST password-link/mail
@@ -196,7 +197,7 @@ class RightsTableTest {
             ProtocolName.SOS_BLOB,
             rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
             ProtocolName.CLOUDSTRYPE_FILES, rows("""
-                    nothing | GET /app/
+                    nothing | GET /app/, GET /how/1/
                     read    | GET /api/v1/clouds/
                     account | POST /api/chunk/, PUT /api/chunk/chunk/, GET /api/chunk/{id}, DELETE /api/chunk/{id}
                     account | POST /api/array/{id}, PUT /api/array/chunk/, GET /api/array/{id}, DELETE /api/array/{id}

@@ -131,6 +131,35 @@ class CloudAccountsIT {
     }
 
     @Test
+    void the_login_form_leads_to_a_provider_and_limits_guessed_addresses() {
+        connect(person, BOX, "");
+        connect(person, DROPBOX, "");
+        node.database().execute("UPDATE directory.account SET email = 'form@example.org' WHERE name = '" + name + "'");
+        TestClient form = visitor.with("Content-Type", "application/x-www-form-urlencoded", "Accept", "text/html");
+
+        assertThat(location(form.post("/accounts/login/", "provider=Google"))).isEqualTo(url + login("google"));
+        form.post("/accounts/login/", "provider=//example.org").is(404);
+        assertThat(location(form.post("/accounts/login/", "provider=&email=Form@example.org")))
+                .isEqualTo(url + login("box"));
+        assertThat(location(form.post("/accounts/login/", "email=other@example.org"))).isEqualTo(url + "/account/");
+        assertThat(Stream.generate(() -> form.post("/accounts/login/", "email=a@b.org").status()).limit(5))
+                .endsWith(429);
+    }
+
+    @Test
+    void the_logout_link_ends_the_session_unless_a_page_abuses_it() {
+        person.get("/accounts/logout/", "Sec-Fetch-Site", "same-site").is(302);
+        person.get("/accounts/logout/", "Accept", "image/webp,*/*").is(302);
+        person.get("/api/drive/account").is(200);
+
+        assertThat(person.get("/accounts/logout/", "Accept", "text/html").is(302).header("Set-Cookie"))
+                .contains("Max-Age=0");
+
+        person.get("/api/drive/account").is(401);
+        assertThat(location(person.get("/accounts/logout/"))).isEqualTo("/");
+    }
+
+    @Test
     void a_code_works_once_and_only_in_the_browser_that_asked_for_it() {
         Return mine = begin(person, DROPBOX, "");
         Return other = begin(visitor, DROPBOX, "");

@@ -13,7 +13,7 @@ import apidrive.legacy.cloudstrype.Route;
 
 /** Creates the protocol {@code cloudstrype-files}. */
 public final class FilesProtocol {
-    private static final Pattern PREFIXES = Pattern.compile("/app/$|/api/(filesystem|chunk|array|cloud"
+    private static final Pattern PREFIXES = Pattern.compile("/(app|new|how/[12])/$|/api/(filesystem|chunk|array|cloud"
             + "|v1/clouds|v1/me/(dirs|files|tags|options|clouds|shares|trash))([/.]|$)");
 
     private FilesProtocol() {
@@ -22,8 +22,7 @@ public final class FilesProtocol {
     public static Protocol of(FilesParts parts) {
         Locator locator = new Locator(parts.catalog());
         FileBytes transfers = new FileBytes(parts);
-        Route app = Route.open("GET", "/app",
-                call -> Answer.of(302).with("Location", call.request().getContextPath() + "/drive/"));
+        List<Route> pages = List.of(page("/app|/new|/how/2", "/drive/"), page("/how/1", "/account/#storage"));
         List<Route> routes = Stream.of(
                 Route.admitLimited(new ChunkRoutes(parts, transfers).routes()),
                 new StoreChunkRoutes(parts, transfers, "array", Location.MEMBERS).routes(),
@@ -35,7 +34,13 @@ public final class FilesProtocol {
                 Route.admitLimited(new TrashRoutes(parts, locator).routes()),
                 new OptionRoutes(parts).routes(),
                 new StatisticsRoutes(parts).routes(),
-                List.of(app)).flatMap(List::stream).toList();
+                pages).flatMap(List::stream).toList();
         return new CloudstrypeProtocol(ProtocolName.CLOUDSTRYPE_FILES, PREFIXES, routes, parts.authenticator());
+    }
+
+    /** Leads from a page of Cloudstrype to the page that does the same here. */
+    private static Route page(String path, String target) {
+        return Route.open("GET", path,
+                call -> Answer.of(302).with("Location", call.request().getContextPath() + target));
     }
 }

@@ -159,8 +159,11 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void redirects_the_app_to_the_file_browser() {
-        assertThat(ada.get("/app/").is(302).header("Location")).isEqualTo("/drive/");
+    void leads_from_its_pages_to_those_of_the_drive() {
+        for (String page : List.of("/app/", "/new/", "/how/2/")) {
+            assertThat(ada.get(page).is(302).header("Location")).isEqualTo("/drive/");
+        }
+        assertThat(ada.get("/how/1/").is(302).header("Location")).isEqualTo("/account/#storage");
     }
 
     @Test
