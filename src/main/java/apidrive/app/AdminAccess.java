@@ -14,7 +14,6 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.directory.account.Audit;
 import apidrive.directory.key.JoinTokens;
 import apidrive.directory.secret.MasterKey;
-import apidrive.directory.secret.TokenText;
 import apidrive.http.auth.NodeSessions;
 
 /**
@@ -32,12 +31,13 @@ public final class AdminAccess {
      * {@link IllegalStateException} with a message for the operator.
      */
     public static String link(NodeConfig config) {
-        return AdminLink.of(config.url(), create(config, sessions -> sessions.createLink(AdminLink.LIFETIME)));
+        return withDatabases(config,
+                node -> AdminLink.of(url(config, node), sessions(node).createLink(AdminLink.LIFETIME)));
     }
 
     /** Creates an administrator's token that works on this node for twelve hours. Throws like {@link #link}. */
     public static String token(NodeConfig config) {
-        return create(config, sessions -> sessions.open().secret()).text();
+        return withDatabases(config, node -> sessions(node).open().secret()).text();
     }
 
     /** Creates a join token, which needs the node's keys and the directory. Throws like {@link #link}. */
@@ -49,16 +49,19 @@ public final class AdminAccess {
             MasterKey masterKey = keys.master()
                     .orElseThrow(() -> new IllegalStateException("There is no master key in "
                     + config.access().masterKeyFile() + ". Run this command on a full node, with its settings."));
-            URI url = !config.settings().text(Setting.URL).isEmpty() ? config.url()
-                    : new Database(node.runner()).first(OWN_URL, row -> URI.create(row.getString(1)))
-                            .orElse(config.url());
             return new JoinTokens(node.directory().database(), config.network(), networkKey, masterKey)
-                    .create(url, isForStorage, new Audit.Actor("command line", null)).token().text();
+                    .create(url(config, node), isForStorage, new Audit.Actor("command line", null)).token().text();
         });
     }
 
-    private static TokenText create(NodeConfig config, Function<NodeSessions, TokenText> creation) {
-        return withDatabases(config, node -> creation.apply(new NodeSessions(new Database(node.runner()))));
+    /** Without the setting, returns the URL of the node's last start, which knows its scheme and port. */
+    private static URI url(NodeConfig config, NodeDatabase node) {
+        return !config.settings().text(Setting.URL).isEmpty() ? config.url()
+                : new Database(node.runner()).first(OWN_URL, row -> URI.create(row.getString(1))).orElse(config.url());
+    }
+
+    private static NodeSessions sessions(NodeDatabase node) {
+        return new NodeSessions(new Database(node.runner()));
     }
 
     private static <T> T withDatabases(NodeConfig config, Function<NodeDatabase, T> work) {

@@ -16,8 +16,8 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
- * A TLS connection whose handshake steps wait in a {@link FairQueue}. A step costs the server milliseconds and a client
- * almost nothing, so one address could otherwise occupy all threads. A silent client holds no place in the queue.
+ * A TLS connection whose handshake steps wait in a {@link FairQueue}. A step costs the server milliseconds and the
+ * client almost nothing, so one address could otherwise occupy all threads. A silent client holds no place.
  *
  * <p>Plain HTTP gets an explanation. Rejected: a redirect, which would hide that a client sends its password
  * unencrypted; and Jetty's protocol detection, during which {@link ConnectionMemory} would not count the connection.
@@ -26,8 +26,9 @@ final class TlsConnection extends SslConnection {
     /** The heap that TLS adds to a connection: the engine, and an unfinished record or handshake message. */
     static final int HEAP_BYTES = 48 * 1024;
 
-    private static final String ADVICE = "This port uses HTTPS. Begin the address with https:// instead of http://\n";
-    private static final String PLAIN_ANSWER = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\n"
+    private static final String ADVICE =  // JSON, because the command line and joining nodes show this member
+            "{\"detail\": \"This port uses HTTPS. Begin the address with https:// instead of http://\"}\n";
+    private static final String PLAIN_ANSWER = "HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\n"
             + "Content-Length: " + ADVICE.length() + "\r\nConnection: close\r\n\r\n" + ADVICE;
 
     private final FairQueue queue;

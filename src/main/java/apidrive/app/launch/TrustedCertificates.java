@@ -21,6 +21,8 @@ import javax.net.ssl.X509TrustManager;
 final class TrustedCertificates {
     private static final String VARIABLE = "SSL_CERT_FILE";
     private static final String PROPERTY = "javax.net.ssl.trustStore";
+    private static final String DEBIAN_BUNDLE = "/etc/ssl/certs/ca-certificates.crt";
+    private static final String DEBIAN_STORE = "/etc/ssl/certs/java/cacerts";
     private static final String TYPE = "JKS";  // can be read without a password
 
     private TrustedCertificates() {
@@ -29,7 +31,7 @@ final class TrustedCertificates {
     /** Writes the store into {@code folder}. An unusable file only causes a warning: other programs share it. */
     static void addFromEnvironment(Path folder) {
         String file = System.getenv().getOrDefault(VARIABLE, "");
-        if (file.isEmpty()) {
+        if (file.isEmpty() || isTrustedAlready(file)) {
             return;
         }
         try (InputStream in = Files.newInputStream(Path.of(file))) {
@@ -38,6 +40,16 @@ final class TrustedCertificates {
             install(all, folder.resolve("trusted.jks"));
         } catch (IOException | GeneralSecurityException e) {
             System.err.println("apidrive: " + VARIABLE + " is ignored: " + file + " is not a readable PEM file");
+        }
+    }
+
+    /** Debian fills its Java's store from the system's bundle. Reading both would delay each command by 0.5 s. */
+    private static boolean isTrustedAlready(String file) {
+        try {
+            return file.equals(DEBIAN_BUNDLE) && Files.isSameFile(Path.of(DEBIAN_STORE),
+                    Path.of(System.getProperty("java.home"), "lib", "security", "cacerts"));
+        } catch (IOException e) {
+            return false;
         }
     }
 

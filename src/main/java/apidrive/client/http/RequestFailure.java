@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -93,6 +94,9 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
         }
         if (String.valueOf(cause.getMessage()).contains("plaintext connection")) {  // the JDK has no type for this
             return "the server speaks http, not https";
+        }
+        if (hasCause(cause, CertPathBuilderException.class)) {
+            return "its certificate is not from a trusted CA; set SSL_CERT_FILE to the PEM file of your own CA";
         }
         if (cause instanceof TimeoutException || cause instanceof IOException) {
             return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

@@ -1,0 +1,135 @@
+package apidrive.app.launch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+import apidrive.common.batch.FairQueue;
+import apidrive.common.tls.ServerCertificate;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class TlsConnectionTest {
+    private static final String HOST = "127.0.0.1";
+    private static final int MAX_CONNECTIONS = 3;
+    private static final int CONNECTION_BYTES = 100_000;
+    private static final byte[] START_OF_HELLO = {22, 3, 1, 2, 0, 1};
+
+    private final FairQueue handshakes = new FairQueue(1, 8);
+    private final ConnectionMemory memory =
+            new ConnectionMemory(MAX_CONNECTIONS * CONNECTION_BYTES, CONNECTION_BYTES);
+    private final Server server = new Server();
+    private volatile ServerCertificate certificate;
+    private FairConnector connector;
+
+    @BeforeEach
+    void start() throws Exception {
+        certificate = ServerCertificate.derive(new byte[] {1}, HOST);
+        connector = new FairConnector(server, FairConnector.newQueue(),
+                new TlsContext(() -> certificate).connections(handshakes), new Connections());
+        connector.setHost(HOST);
+        connector.setIdleTimeout(0);
+        server.addConnector(connector);
+        server.start();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        server.stop();
+    }
+
+    @Test
+    void a_new_certificate_leaves_open_connections_working() throws Exception {
+        try (SSLSocket before = handshake("TLSv1.3")) {
+            certificate = ServerCertificate.derive(new byte[] {2}, HOST);
+
+            try (SSLSocket after = handshake("TLSv1.2")) {
+                assertThat(after.getSession().getPeerCertificates()).containsExactlyElementsOf(certificate.chain());
+                assertThat(List.of(answer(before), answer(after))).allMatch(text -> text.contains(" 404 "));
+            }
+        }
+    }
+
+    @Test
+    void explains_the_port_to_a_plain_client() throws IOException {
+        try (Socket plain = new Socket(HOST, connector.getLocalPort())) {
+            assertThat(answer(plain)).startsWith("HTTP/1.1 400").contains("https://");
+        }
+        await().until(() -> connector.getConnectedEndPoints().isEmpty());
+    }
+
+    @Test
+    void only_handshakes_wait_in_the_queue() throws Exception {
+        try (SSLSocket established = handshake("TLSv1.2")) {  // in this version, the server finishes first
+            FairQueue.Ticket busy = handshakes.enter("192.0.2.1/32");
+            busy.admitted().get();
+            FutureTask<SSLSocket> next = new FutureTask<>(() -> handshake("TLSv1.3"));
+            new Thread(next).start();
+            await().until(() -> handshakes.waiting() == 1);
+            assertThat(answer(established)).contains(" 404 ");
+
+            busy.release();
+
+            next.get().close();
+        }
+    }
+
+    @Test
+    void unfinished_handshakes_hold_no_place_and_are_evicted() throws Exception {
+        try (Socket first = unfinished(); Socket second = unfinished(); Socket third = unfinished();
+                SSLSocket other = handshake("TLSv1.3")) {
+            await().until(() -> connector.getConnectedEndPoints().size() == MAX_CONNECTIONS);
+            assertThat(answer(other)).contains(" 404 ");
+        }
+    }
+
+    @Test
+    void refuses_renegotiation() throws Exception {
+        try (SSLSocket socket = handshake("TLSv1.2")) {
+            socket.startHandshake();
+
+            await().until(() -> connector.getConnectedEndPoints().stream().allMatch(EndPoint::isOutputShutdown));
+        }
+    }
+
+    private Socket unfinished() throws IOException {
+        Socket socket = new Socket(HOST, connector.getLocalPort(), InetAddress.getByName("127.0.0.2"), 0);
+        socket.getOutputStream().write(START_OF_HELLO);
+        return socket;
+    }
+
+    private SSLSocket handshake(String version) throws Exception {
+        SSLContext context = SSLContext.getInstance(version);
+        context.init(null, SslContextFactory.TRUST_ALL_CERTS, null);
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, connector.getLocalPort());
+        socket.startHandshake();
+        return socket;
+    }
+
+    private static String answer(Socket socket) throws IOException {
+        socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+        return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    private final class Connections extends HttpConnectionFactory {
+        @Override
+        public Connection newConnection(Connector accepting, EndPoint endPoint) {
+            return new CountedConnection(getHttpConfiguration(), accepting, endPoint, memory);
+        }
+    }
+}
