@@ -39,6 +39,7 @@
     <menu name="Run a node">
       <item name="Install" href="install.html"/>
       <item name="Platforms" href="platforms.html"/>
+      <item name="HTTPS" href="https.html"/>
       <item name="Run a network" href="network.html"/>
       <item name="Restore the directory" href="restoring.html"/>
       <item name="Survive the loss of a machine" href="failover.html"/>
