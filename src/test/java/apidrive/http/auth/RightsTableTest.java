@@ -116,8 +116,8 @@ class RightsTableTest {
     private static final List<Row> ROUTES = rows("""
             nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
             nothing | GET storage/providers, GET /accounts/login, GET /accounts/login/{provider}
-            nothing | POST /accounts/login, GET /accounts/logout
-            secret  | GET /accounts/login/{provider}/complete, POST join
+            nothing | POST /accounts/login
+            secret  | GET /accounts/login/{provider}/complete, GET /accounts/logout, POST join
             secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
             secret  | POST password-link/mail
             nothing | GET sign-on, POST sign-on, POST sign-on/program
