@@ -14,7 +14,7 @@ import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.Document;
 
 /**
- * Copies SOS blobs within a group of servers, one at a time. A failed server or copy is reported, and the rest goes on.
+ * Copies SOS blobs within a group of servers, one at a time. A failed server or copy does not stop the others.
  *
  * @param log gets one line for each server and each new copy
  */

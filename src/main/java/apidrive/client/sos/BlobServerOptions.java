@@ -32,7 +32,8 @@ public final class BlobServerOptions {
         }
         try {
             SeedFile both = SeedFile.parse(read(SYSTEM_FILE) + read(UserHome.path().resolve(".sos.conf")));
-            return both.groups().stream().map(urls -> urls.stream().map(ServerUrl::parse).distinct().toList()).toList();
+            return both.groups().stream()
+                    .map(urls -> urls.stream().map(ServerUrl::parse).distinct().toList()).toList();
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure(ExitCode.USAGE, "the list of blob servers cannot be read: " + e.getMessage());
         }
