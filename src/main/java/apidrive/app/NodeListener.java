@@ -17,6 +17,7 @@ import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Futures;
 import apidrive.common.sql.Outage;
+import com.google.common.base.Throwables;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.ServletContext;
@@ -131,7 +132,8 @@ public final class NodeListener implements ServletContextListener {
     /** A stack trace would hide a message for the operator. With {@link #FAIL_FAST}, the process prints it. */
     private static void logFailure(Throwable failure, boolean isFailFast) {
         boolean isForOperator = failure instanceof IllegalStateException || failure instanceof ConfigException;
-        if (!isForOperator) {
+        String cause = String.valueOf(Throwables.getRootCause(failure).getMessage());
+        if (!isForOperator || !String.valueOf(failure.getMessage()).contains(cause)) {
             LOG.error("The node did not start. {}", failure.getMessage(), failure);
             return;
         }

@@ -231,7 +231,7 @@ class DemoIT {
         Properties own = settings(of);
         try (Connection connection = DriverManager.getConnection(settings(to).getProperty("jdbc-url"),
                 own.getProperty("jdbc-user"),
-                Files.readString(Path.of(own.getProperty("jdbc-password-file"))))) {
+                Files.readString(Path.of(own.getProperty("jdbc-password-file"))).strip())) {
             return connection.isValid(1);
         } catch (SQLException e) {
             assertThat(e.getSQLState()).as(e.getMessage()).isEqualTo(INSUFFICIENT_PRIVILEGE);
