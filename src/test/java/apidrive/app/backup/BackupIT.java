@@ -207,6 +207,14 @@ class BackupIT {
     }
 
     @Test
+    void the_independent_reader_extracts_all_spaces() throws Exception {
+        DocumentedCommands.run(shared,
+                "/usr/bin/python3 " + Path.of("ops/backup/extract").toAbsolutePath() + " backup master.key " + folder);
+
+        Stream.of("ada", "ben", "public").forEach(space -> assertExported(space, folder.resolve(space)));
+    }
+
+    @Test
     void exports_chunks_and_pieces_from_the_databases_of_stopped_nodes() throws IOException {
         NodeConfig config = config(network.node(0).database(), network.directory().directorySettings());
         List<String> others = Stream.of(1, 2)
