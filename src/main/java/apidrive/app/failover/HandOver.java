@@ -28,6 +28,7 @@ record HandOver(GroupMember member, SwitchRoutes switches) {
         }
     }
 
+    /** Also waits while Raft has no leader: on busy machines, the others may need several elections. */
     private boolean isWorthWaiting(View view) {
         Roster roster = view.roster();
         List<Server> others = roster.servers().stream().filter(server -> !member.isOwn(server)).toList();
@@ -35,6 +36,6 @@ record HandOver(GroupMember member, SwitchRoutes switches) {
                 && !member.isOwn(roster.primary()) && others.stream().anyMatch(roster::confirms);
         Map<NodeId, URI> voters = others.stream().filter(server -> view.voters().contains(server.id()))
                 .map(Server::address).collect(Collectors.toMap(ServerAddress::node, ServerAddress::url, (a, b) -> b));
-        return !isDone && view.hasMajority() && voters.size() > 1 && switches.countRunning(voters) > 1;
+        return !isDone && voters.size() > 1 && switches.countRunning(voters) > 1;
     }
 }
