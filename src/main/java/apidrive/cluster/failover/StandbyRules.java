@@ -22,6 +22,7 @@ final class StandbyRules {
     private static final Duration RETIRE_TIME = Duration.ofSeconds(10);
 
     private final Timer notStreaming = new Timer();
+    private final Timer notStreamingAfterRecovery = new Timer();
     private final Timer notRetired = new Timer();
     private boolean isCloned;
 
@@ -67,8 +68,7 @@ final class StandbyRules {
         }
         boolean isPrimaryAtWork = roster.phase() == Phase.OPEN && seen.primary().isGood();
         boolean isStreaming = seen.local() instanceof Standby standby && standby.isStreaming();
-        Duration stalled = notStreaming.update(isPrimaryAtWork && own.canFollow() && !isStreaming, nanos);
-        if (stalled.compareTo(seen.local() == Unavailable.STARTING ? RECOVERY_TIME : STREAM_TIME) > 0) {
+        if (needsClone(isPrimaryAtWork && own.canFollow() && !isStreaming, seen.local(), nanos)) {
             return Optional.of(roster.with(own.withCanFollow(false)));
         }
         Duration waited = notRetired.update(isPrimaryAtWork && !own.canFollow() && own.isRecordedStandby(), nanos);
@@ -76,5 +76,16 @@ final class StandbyRules {
             return Optional.of(roster.with(own.withDuty(Duty.NONE)).withProtection(Protection.PARTIAL));
         }
         return Optional.empty();
+    }
+
+    /** A recovery that succeeds does not use up the time to connect, or each slow clone would need another. */
+    private boolean needsClone(boolean isStalled, LocalServer local, long nanos) {
+        boolean isRecovering = local == Unavailable.STARTING;
+        Duration stalled = notStreaming.update(isStalled, nanos);
+        Duration afterRecovery = notStreamingAfterRecovery.update(isStalled && !isRecovering, nanos);
+        if (isRecovering) {
+            return stalled.compareTo(RECOVERY_TIME) > 0;
+        }
+        return (local == Unavailable.DOWN ? stalled : afterRecovery).compareTo(STREAM_TIME) > 0;
     }
 }
