@@ -38,6 +38,7 @@ class Machine:
         self.directory_data = self.data / "directory/pgdata-18"
         self.temporary = folder / f"{self.name}.tmp"
         self.log = logs / f"{self.name}.log"
+        self.options = {}  # of `serve`, in addition to those of all machines
         self.jvm = None  # also None while the JVM is meant to be off
         self.disks = 1  # counts the destroyed ones too
         self.disk.mkdir()
@@ -59,6 +60,7 @@ class Machine:
         ]
 
     def start(self, options):
+        options = options + [word for option in self.options.items() for word in option]
         shutil.rmtree(self.temporary, ignore_errors=True)
         self.temporary.mkdir()
         with open(self.log, "a") as log:

@@ -1,0 +1,1 @@
+"""The parts of ops/test/soak: clients, ageing of rows, samples, and the verdict."""
