@@ -57,6 +57,11 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                 ? ClientNetwork.of(client.getAddress()) : "";
     }
 
+    /** Counts heap that the TLS layer holds for this connection; a negative number frees it. */
+    void countTlsBytes(long bytes) {
+        memory.grow(this, bytes);
+    }
+
     @Override
     public String address() {
         return address;

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
 
 import apidrive.common.batch.FairQueue;
 import org.eclipse.jetty.io.EndPoint;
@@ -26,6 +29,14 @@ final class TlsConnection extends SslConnection {
     /** The heap that TLS adds to a connection: the engine, and an unfinished record or handshake message. */
     static final int HEAP_BYTES = 48 * 1024;
 
+    /** Parsed, a hello that lists many certificate authorities takes 21 times its length. */
+    private static final int HEAP_PER_HANDSHAKE_BYTE = 32;
+    /**
+     * Jetty reads on, outside all queues, while records arrive that have no data, such as key updates (RFC 8446
+     * §4.6.3). A handshake has about five of them. A long transfer earns more.
+     */
+    private static final int MAX_EMPTY_RECORDS = 32;
+    private static final int BYTES_PER_FURTHER_RECORD = 1 << 20;
     private static final String ADVICE =  // JSON, because the command line and joining nodes show this member
             "{\"detail\": \"This port uses HTTPS. Begin the address with https:// instead of http://\"}\n";
     private static final String PLAIN_ANSWER = "HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\n"
@@ -33,6 +44,8 @@ final class TlsConnection extends SslConnection {
 
     private final FairQueue queue;
     private final String address;
+    private final AtomicLong handshakeHeap = new AtomicLong();
+    private final AtomicLong emptyRecords = new AtomicLong();
     private volatile FairQueue.Ticket latestTicket;
     private volatile boolean isEstablished;
     private volatile boolean hasInput;
@@ -45,6 +58,7 @@ final class TlsConnection extends SslConnection {
             @Override
             public void handshakeSucceeded(Event event) {
                 isEstablished = true;
+                countHandshakeHeap(-handshakeHeap.get());
                 leaveQueue();  // this thread may go on with the first request
             }
         });
@@ -86,6 +100,27 @@ final class TlsConnection extends SslConnection {
             }
         }
         return count;
+    }
+
+    @Override
+    protected SSLEngineResult unwrap(SSLEngine engine, ByteBuffer input, ByteBuffer output) throws SSLException {
+        SSLEngineResult result = super.unwrap(engine, input, output);
+        if (result.bytesConsumed() > 0 && result.bytesProduced() == 0) {
+            long earned = (getBytesIn() + getBytesOut()) / BYTES_PER_FURTHER_RECORD;
+            if (emptyRecords.incrementAndGet() > MAX_EMPTY_RECORDS + earned) {
+                getExecutor().execute(getEndPoint()::close);
+                throw new SSLException("too many TLS records without data");
+            }
+            if (!isEstablished) {
+                countHandshakeHeap((long) result.bytesConsumed() * HEAP_PER_HANDSHAKE_BYTE);
+            }
+        }
+        return result;
+    }
+
+    private void countHandshakeHeap(long bytes) {
+        handshakeHeap.addAndGet(bytes);
+        ((CountedConnection) getSslEndPoint().getConnection()).countTlsBytes(bytes);
     }
 
     private void leaveQueue() {

@@ -11,7 +11,8 @@ import java.util.function.Function;
  */
 public enum Setting {
     DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
-    SLOTS("20GiB", "Capacity of this node: a size such as 500GiB or 4TiB, or a number of slots of 64 KiB, up to 10^12"),
+    SLOTS("20GiB", "Capacity of this node: a size such as 500GiB or 4TiB, or a number of slots of 64 KiB, "
+            + "up to 10^12"),
     HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
     PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
     URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT, or https with "

@@ -1,12 +1,16 @@
 package apidrive.app.launch;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
@@ -28,11 +32,12 @@ class TlsConnectionTest {
     private static final String HOST = "127.0.0.1";
     private static final int MAX_CONNECTIONS = 3;
     private static final int CONNECTION_BYTES = 100_000;
+    private static final int USUAL_HANDSHAKE_BYTES = 90_000;
     private static final byte[] START_OF_HELLO = {22, 3, 1, 2, 0, 1};
 
     private final FairQueue handshakes = new FairQueue(1, 8);
     private final ConnectionMemory memory =
-            new ConnectionMemory(MAX_CONNECTIONS * CONNECTION_BYTES, CONNECTION_BYTES);
+            new ConnectionMemory(MAX_CONNECTIONS * CONNECTION_BYTES + USUAL_HANDSHAKE_BYTES, CONNECTION_BYTES);
     private final Server server = new Server();
     private volatile ServerCertificate certificate;
     private FairConnector connector;
@@ -104,6 +109,32 @@ class TlsConnectionTest {
             socket.startHandshake();
 
             await().until(() -> connector.getConnectedEndPoints().stream().allMatch(EndPoint::isOutputShutdown));
+        }
+    }
+
+    @Test
+    void closes_a_connection_that_only_updates_its_keys() throws Exception {
+        try (SSLSocket socket = handshake("TLSv1.3")) {
+            assertThatIOException().isThrownBy(() -> {
+                for (int update = 0; update < 100; update++) {
+                    socket.startHandshake();
+                }
+                if (answer(socket).isEmpty()) {
+                    throw new EOFException();
+                }
+            });
+        }
+    }
+
+    @Test
+    void a_large_handshake_message_counts_with_its_parsed_size() throws Exception {
+        byte[] start = {22, 3, 1, 48, 0, 1, 0, 120, 0};  // a record of 12 KiB, which begins a hello of 30 KiB
+
+        try (Socket socket = new Socket(HOST, connector.getLocalPort())) {
+            socket.setSoTimeout(Math.toIntExact(MAX_WAIT.toMillis()));
+            socket.getOutputStream().write(Arrays.copyOf(start, 5 + 12 * 1024));
+
+            assertThat(socket.getInputStream().readAllBytes()).as("at most an alert").hasSizeLessThan(20);
         }
     }
 
