@@ -15,7 +15,8 @@ CREATE TABLE directory.session (
     used_at    timestamptz NOT NULL DEFAULT now(),
     max_idle   interval    NOT NULL,
     ends_at    timestamptz NOT NULL,
-    provider   text        REFERENCES directory.provider ON DELETE CASCADE
+    provider   text        REFERENCES directory.provider ON DELETE CASCADE,
+    request    uuid        UNIQUE
 );
 
 -- Find the sessions of an account, and those to delete when their credential is deleted.
@@ -42,6 +43,8 @@ COMMENT ON COLUMN directory.session.used_at IS 'Last request, to the minute';
 COMMENT ON COLUMN directory.session.max_idle IS 'The session ends after this time without a request';
 COMMENT ON COLUMN directory.session.ends_at IS 'When the session ends at the latest';
 COMMENT ON COLUMN directory.session.provider IS 'Identity provider through which the account signed in; null: none';
+COMMENT ON COLUMN directory.session.request IS
+    'Id in the first refresh token of a program that a person has allowed in a browser; null: another sign-in';
 
 CREATE TABLE directory.sign_in_failure (
     counter   bytea       NOT NULL PRIMARY KEY,

@@ -24,7 +24,9 @@ public final class LockRows {
      */
     public static final String IS_VALID = """
             lock.ends_at > now()
-            AND (sign_in IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = sign_in AND NOT is_suspended)
+            AND (sign_in IS NULL
+                 OR EXISTS (SELECT FROM directory.credential
+                             WHERE id = sign_in AND account IS NOT DISTINCT FROM lock.account AND NOT is_suspended)
                  OR EXISTS (SELECT FROM directory.session WHERE id = sign_in))
             AND (lock.account IS NULL OR EXISTS (
                 SELECT FROM directory.account AS me

@@ -21,14 +21,17 @@ import apidrive.directory.secret.TokenText;
 public record ProgramSignIns(Database database, JwtSigner signer) {
     private static final Duration LIFETIME = Duration.ofMinutes(15);  // for one command
 
-    /** The new session is no more recent than that of the browser, and ends with its password or provider. */
+    /**
+     * The new session is no more recent than that of the browser, and ends with its password or provider. Its id is
+     * new: with that of the request, a second consent would revive the running requests of a session that has ended.
+     */
     private static final String INSERT = """
-            INSERT INTO directory.session (id, hash, kind, account, credential, provider, name, client, user_agent,
-                                          created_at, max_idle, ends_at)
-            SELECT ?, ?, 'program', account, credential, provider, name, ?::cidr, ?, created_at, given.lifetime,
-                   LEAST(ends_at, now() + given.lifetime)
+            INSERT INTO directory.session (id, request, hash, kind, account, credential, provider, name, client,
+                                           user_agent, created_at, max_idle, ends_at)
+            SELECT gen_random_uuid(), ?, ?, 'program', account, credential, provider, name, ?::cidr, ?, created_at,
+                   given.lifetime, LEAST(ends_at, now() + given.lifetime)
               FROM directory.session, (SELECT ?::interval) AS given (lifetime) WHERE id = ?
-                ON CONFLICT (id) DO NOTHING""";
+                ON CONFLICT (request) DO NOTHING""";
 
     /** The program keeps {@code refreshToken} secret, and has a person open a page with {@code signedRequest}. */
     public record Started(TokenText refreshToken, String signedRequest) {

@@ -30,6 +30,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
             UPDATE directory.account SET reset_at = now()
              WHERE account = ? AND (EXISTS (SELECT FROM directory.credential WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.session WHERE account = account.account)
+                                    OR EXISTS (SELECT FROM directory.provider_link WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.origin WHERE account = account.account))""";
     /**
      * An intruder who was an administrator may have linked the account to another person of an identity provider. The

@@ -56,6 +56,7 @@ public final class Sessions {
              WHERE is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
             """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
+    private static final String BY_REFRESH_TOKEN = SELECT + "AND ? IN (id, request) AND kind = 'program'";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
     /**
      * A script that signs in for each request pushes out its own sessions first: it never uses one again. The last
@@ -244,7 +245,8 @@ public final class Sessions {
      */
     public Optional<Opened> refresh(String text) {
         Optional<TokenText> old = TokenText.parse(text);
-        return old.flatMap(token -> find(token.id())).filter(session -> session.device().kind() == Kind.PROGRAM)
+        return old.flatMap(token -> database.first(BY_REFRESH_TOKEN, Sessions::session, token.id()))
+                .filter(session -> !session.needsSecondFactor())
                 .flatMap(session -> database.inTransaction(connection -> {
                     TokenText next = new TokenText(session.id(), Secret.random());
                     if (Sql.run(connection, ROTATE, next.hash(), session.id(), old.get().hash()) == 1) {

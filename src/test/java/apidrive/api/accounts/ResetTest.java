@@ -514,6 +514,23 @@ class ResetTest {
     }
 
     @Test
+    void allowing_a_program_again_does_not_revive_its_slow_upload() throws IOException {
+        String allow = "/api/drive/sign-on/program/allow";
+        Document started = stranger.ok("POST", "/api/drive/sign-on/program", "Name", "a terminal");
+        String request = started.text("Request").orElseThrow();
+        invite(admin, "rhea").ok("POST", allow, "Request", request);
+        String jwt = stranger.json("POST", "/api/drive/jwt",
+                "RefreshToken", started.text("RefreshToken").orElseThrow()).one("AccessToken");
+
+        try (Socket upload = begin("PUT " + FILES + "rhea/late", jwt, "late")) {
+            reset("rhea");
+            invite(admin, "rheas-thief").ok("POST", allow, "Request", request);
+
+            assertThat(finish(upload, "late")).containsPattern(" 40[134]");
+        }
+    }
+
+    @Test
     void a_token_of_the_drive_cannot_read_the_links_of_other_tokens() {
         TestClient thief = newToken(inviteAdministrator("sue"));
         String link = createLink(admin, "sue/");
