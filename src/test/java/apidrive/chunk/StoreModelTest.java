@@ -163,7 +163,8 @@ class StoreModelTest {
         Instant settled = now.minus(Duration.ofMinutes(random.nextInt(3_000)));
         int finer = bits + random.nextInt(12);
         assertThat(inventory.summaries(within, finer, now, settled)).as(step)
-                .usingElementComparatorIgnoringFields("sum").isEqualTo(model.summaries(within, finer, now, settled));
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("sum")
+                .isEqualTo(model.summaries(within, finer, now, settled));
     }
 
     private Put put(Instant now) {

@@ -21,6 +21,6 @@ public final class LaterBuild {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Migrations(schema, List.of(schema.migrations().locations().get(0), "filesystem:" + folder));
+        return new Migrations(schema, List.of(Migrations.of(schema).locations().get(0), "filesystem:" + folder));
     }
 }

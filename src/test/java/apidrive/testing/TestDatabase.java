@@ -23,6 +23,7 @@ import javax.sql.DataSource;
 import apidrive.chunk.Lease;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -106,7 +107,7 @@ public final class TestDatabase implements AutoCloseable {
     public static synchronized TestDatabase forDirectory() {
         if (directoryTemplate == null) {
             directoryTemplate = empty();
-            Schema.DIRECTORY.migrate(directoryTemplate.owner(), directoryTemplate.source(RUNNER));
+            Migrations.of(Schema.DIRECTORY).migrate(directoryTemplate.owner(), directoryTemplate.source(RUNNER));
         }
         return directoryTemplate.copy();
     }
@@ -296,8 +297,8 @@ public final class TestDatabase implements AutoCloseable {
             PGSimpleDataSource runner = new PGSimpleDataSource();
             runner.setUrl(owner.getUrl());
             runner.setUser(RUNNER);
-            Schema.NODE.migrate(owner, runner);
-            Schema.DIRECTORY.migrate(owner, runner);
+            Migrations.of(Schema.NODE).migrate(owner, runner);
+            Migrations.of(Schema.DIRECTORY).migrate(owner, runner);
             return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

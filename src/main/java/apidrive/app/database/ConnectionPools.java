@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Threads;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.directory.connection.DirectoryConnection;
 import com.zaxxer.hikari.HikariConfig;
@@ -96,9 +97,9 @@ public final class ConnectionPools implements AutoCloseable {
         }
     }
 
-    /** See {@link Schema#migrate}. */
+    /** See {@link Migrations#migrate}. */
     int migrate(Schema schema) {
-        return asOwner(source -> schema.migrate(source, heartbeat));
+        return asOwner(source -> Migrations.of(schema).migrate(source, heartbeat));
     }
 
     /** Waits up to two seconds until no connection is in use; returns whether that happened. */

@@ -138,7 +138,7 @@ public final class DirectoryLocation implements AutoCloseable {
         return pools().asOwner(work);
     }
 
-    /** See {@link Schema#migrate}. */
+    /** See {@link apidrive.common.sql.Migrations#migrate}. */
     public int migrate() {
         return pools().migrate(Schema.DIRECTORY);
     }

@@ -73,7 +73,7 @@ public final class NodeDatabase implements AutoCloseable {
         return pools.asOwner(work);
     }
 
-    /** Migrates a schema in the node's own database; see {@link Schema#migrate}. */
+    /** Migrates a schema in the node's own database; see {@link apidrive.common.sql.Migrations#migrate}. */
     public int migrate(Schema schema) {
         return pools.migrate(schema);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.ServerUrl;
-import apidrive.common.config.SeedFile;
 import apidrive.common.name.UserHome;
+import apidrive.common.net.SeedFile;
 import picocli.CommandLine.Option;
 
 /** Finds blob servers as SOS does: on the command line, or else in its configuration files. */

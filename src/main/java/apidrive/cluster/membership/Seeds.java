@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
-import apidrive.common.config.SeedFile;
+import apidrive.common.net.SeedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.logging.Level;
@@ -46,6 +47,11 @@ public record Migrations(Schema schema, List<String> locations) {
     /** Checked first, because Flyway would try ten times, a second apart, before it reports a missing privilege. */
     private static final String MAY_MIGRATE =
             "SELECT to_regnamespace(?) IS NOT NULL OR has_database_privilege(current_database(), 'CREATE')";
+
+    /** Returns the migrations of this build. */
+    public static Migrations of(Schema schema) {
+        return new Migrations(schema, List.of("classpath:db-migrations/" + schema.name().toLowerCase(Locale.ROOT)));
+    }
 
     /** Runs {@link #apply} as {@code owner} while other nodes may work, and repeats it until it gets its locks. */
     public int migrate(DataSource owner, DataSource runner) {

@@ -1,9 +1,5 @@
 package apidrive.common.sql;
 
-import java.util.List;
-import java.util.Locale;
-import javax.sql.DataSource;
-
 /**
  * The two schemas, each with migrations of its own in {@code db-migrations}. They may be in one database, but no
  * foreign key, statement or transaction touches both.
@@ -31,16 +27,6 @@ public enum Schema {
     /** Whether the database has this schema, in any version. */
     public boolean existsIn(Database database) {
         return database.first(EXISTS, row -> true, schema).isPresent();
-    }
-
-    /** Returns the migrations of this build. */
-    public Migrations migrations() {
-        return new Migrations(this, List.of("classpath:db-migrations/" + name().toLowerCase(Locale.ROOT)));
-    }
-
-    /** Runs {@link Migrations#migrate} with the migrations of this build. */
-    public int migrate(DataSource owner, DataSource runner) {
-        return migrations().migrate(owner, runner);
     }
 
     /** The name of the schema in PostgreSQL. */

@@ -52,6 +52,6 @@ public interface DirectorySource {
     /** Whether the database can be restored or fail over without this node. */
     boolean isRemote();
 
-    /** Runs {@link apidrive.common.sql.Schema#migrate} for the directory, and returns its result. */
+    /** Runs {@link apidrive.common.sql.Migrations#migrate} for the directory, and returns its result. */
     int migrate();
 }

@@ -20,7 +20,7 @@ public record DumpRestore(Dump dump, Migrations migrations) {
 
     /** Restores with the migrations of this build. */
     public DumpRestore(Dump dump) {
-        this(dump, Schema.DIRECTORY.migrations());
+        this(dump, Migrations.of(Schema.DIRECTORY));
     }
 
     /** Refuses the dump of a later schema. The connection may be to any database. */

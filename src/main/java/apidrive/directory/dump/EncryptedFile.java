@@ -30,8 +30,8 @@ import apidrive.directory.secret.Secret;
 
 /**
  * A file that only the master key opens. It begins with a line that names its format, and a random key of its own,
- * encrypted with the master key. Then follow 16 random bytes, the content encrypted with AES-256-CTR (NIST SP 800-38A),
- * and the HMAC-SHA256 of these two (RFC 2104). The keys of both algorithms are derived from the file's key.
+ * encrypted with the master key. Then follow 16 random bytes, the content encrypted with AES-256-CTR (NIST SP
+ * 800-38A), and the HMAC-SHA256 of these two (RFC 2104). Both keys are derived from the file's key.
  */
 final class EncryptedFile {
     private static final byte[] FORMAT = "apidrive dump 1\n".getBytes(US_ASCII);

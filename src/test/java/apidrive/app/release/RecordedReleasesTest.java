@@ -22,6 +22,7 @@ import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.testing.Ports;
 import apidrive.testing.TestDatabase;
@@ -74,7 +75,7 @@ class RecordedReleasesTest {
         RecordedRelease release = RecordedRelease.unpack(archive, folder);
         for (Schema schema : Schema.values()) {
             int version = Integer.parseInt(release.facts().getProperty(schema.name()));
-            new Database(database.owner()).run(connection -> schema.migrations().applyUpTo(connection, version));
+            new Database(database.owner()).run(connection -> Migrations.of(schema).applyUpTo(connection, version));
             database.execute(Files.readString(release.rows(schema)));
         }
 

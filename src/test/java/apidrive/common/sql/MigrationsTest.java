@@ -130,7 +130,7 @@ class MigrationsTest {
     }
 
     private int migrate() {
-        return Schema.NODE.migrate(database.owner(), database.runner());
+        return Migrations.of(Schema.NODE).migrate(database.owner(), database.runner());
     }
 
     private void migrateLater(String name, String sql) {

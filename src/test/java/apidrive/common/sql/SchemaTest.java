@@ -114,7 +114,7 @@ class SchemaTest {
     void each_schema_stands_alone_in_a_database(Schema schema) {
         useEmpty();
 
-        schema.migrate(database.owner(), database.runner());
+        Migrations.of(schema).migrate(database.owner(), database.runner());
 
         assertThat(database.number("SELECT count(*) FROM pg_namespace WHERE nspname IN ('apidrive', 'directory')"))
                 .isOne();
@@ -155,7 +155,7 @@ class SchemaTest {
     void refuses_a_migration_edited_after_it_ran() {
         database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '1.01'");
 
-        assertThatThrownBy(() -> Schema.NODE.migrate(database.owner(), database.runner()))
+        assertThatThrownBy(() -> Migrations.of(Schema.NODE).migrate(database.owner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class).hasMessageContaining("checksum");
     }
 
@@ -167,7 +167,7 @@ class SchemaTest {
         List<Future<?>> migrations = java.util.stream.IntStream.range(0, 4).<Future<?>>mapToObj(
                 node -> nodes.submit(() -> {
                     start.await();
-                    Schema.NODE.migrate(database.owner(), database.runner());
+                    Migrations.of(Schema.NODE).migrate(database.owner(), database.runner());
                     return null;
                 })).toList();
         start.countDown();
@@ -183,7 +183,7 @@ class SchemaTest {
 
     @Test
     void on_a_migrated_database_the_runner_alone_is_enough() {
-        Schema.NODE.migrate(database.runner(), database.runner());
+        Migrations.of(Schema.NODE).migrate(database.runner(), database.runner());
         run("SELECT count(*) FROM apidrive.chunk");
     }
 
@@ -191,7 +191,7 @@ class SchemaTest {
     void explains_that_the_runner_cannot_migrate_an_empty_database() {
         useEmpty();
 
-        assertThatThrownBy(() -> Schema.NODE.migrate(database.runner(), database.runner()))
+        assertThatThrownBy(() -> Migrations.of(Schema.NODE).migrate(database.runner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("APIDRIVE_JDBC_OWNER", "may create tables")
                 .hasNoCause();  // refused before Flyway, which would try for nine seconds

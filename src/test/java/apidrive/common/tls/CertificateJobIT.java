@@ -46,6 +46,13 @@ class CertificateJobIT {
     }
 
     @Test
+    void reads_the_certificate_of_the_documented_private_ca() throws Exception {
+        run("name=a.example.org\n" + DocumentedCommands.blocks("https.md").get(0));
+
+        assertThat(job("a.example.org.pem", "a.example.org.key").current()).hasToString("CN=a.example.org");
+    }
+
+    @Test
     void names_the_file_that_cannot_be_used() throws Exception {
         run("for form in pkey ec; do openssl $form -aes256 -passout pass:secret -in old.key -out $form.key; done");
 

@@ -14,6 +14,7 @@ import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.KeyRing;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.secret.MasterKey;
@@ -148,7 +149,7 @@ class JobLockTest {
 
         @Override
         public int migrate() {
-            return Schema.DIRECTORY.migrate(database.owner(), database.runner());
+            return Migrations.of(Schema.DIRECTORY).migrate(database.owner(), database.runner());
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.dump.Adoption;
@@ -36,7 +37,7 @@ class DataFingerprintIT {
     static void start(@TempDir Path folder) throws Exception {
         assumeTrue(Files.isDirectory(InstalledPostgres.VERSIONS), "needs Debian's package postgresql");
         server = new InstalledPostgres(folder);
-        Schema.DIRECTORY.migrate(server.as("owner"), server.as("runner"));
+        Migrations.of(Schema.DIRECTORY).migrate(server.as("owner"), server.as("runner"));
         server.run("psql -c \"INSERT INTO directory.identity (id, encrypted_key) VALUES (gen_random_uuid(), '')\"");
     }
 

@@ -1,4 +1,4 @@
-package apidrive.common.config;
+package apidrive.common.net;
 
 import java.util.ArrayList;
 import java.util.Comparator;

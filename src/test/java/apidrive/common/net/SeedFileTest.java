@@ -1,4 +1,4 @@
-package apidrive.common.config;
+package apidrive.common.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
