@@ -58,6 +58,7 @@
       <item name="Backup" href="backup.html"/>
       <item name="Operations" href="operations.html"/>
       <item name="Upgrades" href="upgrades.html"/>
+      <item name="What stays compatible" href="compatibility.html"/>
       <item name="Stored formats" href="formats.html"/>
       <item name="Administration" href="administration.html"/>
       <item name="Metrics" href="metrics.html"/>
