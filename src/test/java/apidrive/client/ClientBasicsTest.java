@@ -198,7 +198,7 @@ class ClientBasicsTest {
     @Test
     void help_lists_the_exit_codes() {
         assertThat(Cli.run("--help").out())
-                .contains("Exit codes", "3   not everything is done", "4   a chunk has fewer");
+                .contains("Exit codes", "3   not everything is done", "4   copies or bytes");
         assertThat(Cli.run("nonsense").code()).isEqualTo(2);
         assertThat(Cli.run("put", "x").code()).isEqualTo(2);
         assertThat(Cli.run("put", "x", "--server", "http://a", "--connections", "0").code()).isEqualTo(2);
