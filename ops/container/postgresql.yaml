@@ -1,5 +1,5 @@
 # A node and a separate PostgreSQL. In this folder, after mvn package: docker compose -f postgresql.yaml up
-# Tested by ops/test/container. Create the three passwords first:
+# ops/test/container tries this file. Create the three passwords first:
 #   mkdir -m 700 secrets; for name in postgres owner runner; do (umask 077; head -c 18 /dev/urandom | base64 > secrets/$name); done
 #   chmod 644 secrets/*      the folder keeps others out, and the containers' users can read them
 name: apidrive-postgresql

@@ -1,6 +1,6 @@
 # One drive on three nodes, any one of which may stop. In this folder, after mvn package:
 #   docker compose -f three-nodes.yaml up
-# The log has a link to the admin page. Tested by ops/test/container.
+# The log has a link to the admin page. ops/test/container tries this file.
 #
 # The nodes need no join token, because they share a volume in which node1 creates the keys.
 # Each URL works from both sides: browsers and curl send names below .localhost to this machine, and the containers
