@@ -76,6 +76,7 @@ class WorstTreeIT {
     private static final String JERSEY_CACHE_KEY = "MessageBodyFactory$ModelLookupKey";
     private static final String FEED = "/api/drive/changes/ada";
     private static final String RECENT = "/api/drive/recent";
+    private static final String SIGN_OUT = "/accounts/logout";  // would end the session that all tests share
     private static final String KEY = "the key of the shard";
 
     private static TestDatabase database;
@@ -225,7 +226,7 @@ class WorstTreeIT {
         Set<String> streamed = Set.of("/api/admin/events", "/api/admin/backup/snapshot", "/api/drive/account/uploads",
                 "/api/admin/changes.csv");
         OpenApi.routes().stream().filter(route -> route.startsWith("GET ")).map(route -> route.substring(4))
-                .filter(path -> !streamed.contains(path)).forEach(path -> {
+                .filter(path -> !streamed.contains(path) && !path.startsWith(SIGN_OUT)).forEach(path -> {
                     Reply reply = (path.startsWith("/api/admin") ? admin : ada).get(path.replace("{path}", "")
                             .replaceAll("\\{(space|name)}", "ada").replaceAll("\\{\\w+}", UUID.randomUUID().toString())
                             + "?limit=1000");
