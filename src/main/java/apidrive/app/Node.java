@@ -318,13 +318,13 @@ public final class Node implements AutoCloseable {
     }
 
     private List<Filter> createFilters() {
+        ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
+                PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         List<Filter> all = new ArrayList<>();
         all.add(new SlowClientFilter(context.config(), traffic.addresses()));
         all.add(new RequestScope());
-        all.add(new AbortedResponseFilter());
+        all.add(new AbortedResponseFilter(protocols::refusal));
         all.add(new HostFilter(context.config(), traffic.addresses()));
-        ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
-                PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         all.add(new ExactPathFilter(protocols));
         all.add(wipedDisk);
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));

@@ -1,6 +1,9 @@
 package apidrive.http;
 
+import static apidrive.common.problem.Problem.NOT_READY;
+
 import java.io.IOException;
+import java.util.function.BiFunction;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
@@ -16,14 +19,22 @@ import org.slf4j.LoggerFactory;
  * Closes the connection if an answer ends before its Content-Length. Unless a filter throws, the connection
  * may stay open, so the client would hang, or read the next answer as the rest of this one.
  * The resource cannot throw instead, because its problem document would be written into the body.
+ * If no byte has been sent yet, the client gets 503 instead, and tries again.
  */
 public final class AbortedResponseFilter extends HttpFilter {
     private static final Logger LOG = LoggerFactory.getLogger(AbortedResponseFilter.class);
     private static final String ABORTED = AbortedResponseFilter.class.getName();
 
+    private final transient BiFunction<RuntimeException, HttpServletRequest, Answer> refusal;
+
     /** Writes the body of an answer. */
     public interface BodyWriter {
         void run() throws IOException;
+    }
+
+    /** {@code refusal} returns an error in the format of the request's protocol. */
+    public AbortedResponseFilter(BiFunction<RuntimeException, HttpServletRequest, Answer> refusal) {
+        this.refusal = refusal;
     }
 
     /**
@@ -49,8 +60,14 @@ public final class AbortedResponseFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         chain.doFilter(request, response);
-        if (request.getAttribute(ABORTED) != null) {
+        if (request.getAttribute(ABORTED) == null) {
+            return;
+        }
+        if (response.isCommitted()) {
             throw new IOException("the answer ended before its Content-Length");
         }
+        response.reset();
+        // Never the cause's own status: 404 for one missing item would tell a sync client that the folder is gone.
+        refusal.apply(NOT_READY.because("the answer could not be completed; try again"), request).write(response);
     }
 }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a sync app is told when the directory goes back in time or fails. ops/test/sync-restore runs a real app. */
 class RestoredTreeTest {
@@ -104,13 +106,14 @@ class RestoredTreeTest {
         assertThat(isListed()).isFalse();
     }
 
-    @Test
-    void the_desktop_app_gets_a_status_at_which_it_skips_no_folder() {
-        atRow("docs/", DIE);
+    @ParameterizedTest
+    @CsvSource({"docs/, docs/", "'', last"})  // at the folder itself, and after its first children
+    void the_desktop_app_gets_a_status_at_which_it_skips_no_folder(String folder, String failingRow) {
+        atRow(failingRow, DIE);
         TestClient lister = ada.files().with("Depth", "1");
 
-        assertThat(lister.status("PROPFIND", "docs/")).isEqualTo(503);
-        assertThat(lister.with("User-Agent", "Mozilla/5.0 (Linux) mirall/3.7.3").status("PROPFIND", "docs/"))
+        assertThat(lister.status("PROPFIND", folder)).isEqualTo(503);
+        assertThat(lister.with("User-Agent", "Mozilla/5.0 (Linux) mirall/3.7.3").status("PROPFIND", folder))
                 .isEqualTo(400);
     }
 
