@@ -2,6 +2,7 @@ package apidrive.app.launch;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.common.net.ClientNetwork;
@@ -31,6 +32,8 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private static final int MAX_ITEMS = 1_100;
     /** A connection with unread input keeps a buffer outside the heap. All of them get half as much as the heap. */
     private static final int BUFFER_DIVISOR = 4;
+    /** Headers are decrypted outside all queues, and 30 KB in records of one byte take a quarter of a second. */
+    private static final int MAX_RECORDS_PER_HEADER = 256;
 
     private final ConnectionMemory memory;
     private final String address;
@@ -38,6 +41,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private final EndPoint socket;
     /** Never shrinks, because the parser keeps its buffers for the next request. */
     private final AtomicLong countedBytes = new AtomicLong();
+    private final AtomicInteger headerRecords = new AtomicInteger();
     private volatile int items;
     private volatile int trailerBytes;
     private volatile int bufferBytes;
@@ -60,6 +64,11 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     /** Counts heap that the TLS layer holds for this connection; a negative number frees it. */
     void countTlsBytes(long bytes) {
         memory.grow(this, bytes);
+    }
+
+    /** Counts a TLS record with data; returns false if the current header has had too many. */
+    boolean admitTlsRecord() {
+        return !getParser().inHeaderState() || headerRecords.incrementAndGet() <= MAX_RECORDS_PER_HEADER;
     }
 
     @Override
@@ -145,6 +154,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
             @Override
             public boolean headerComplete() {
+                headerRecords.set(0);
                 if (getParser().hasContent() || !isRequestBufferEmpty()) {  // a body, or the next request
                     bufferBytes = getInputBufferSize() / BUFFER_DIVISOR;
                 }

@@ -108,19 +108,29 @@ final class TlsConnection extends SslConnection {
         if (result.bytesConsumed() > 0 && result.bytesProduced() == 0) {
             long earned = (getBytesIn() + getBytesOut()) / BYTES_PER_FURTHER_RECORD;
             if (emptyRecords.incrementAndGet() > MAX_EMPTY_RECORDS + earned) {
-                getExecutor().execute(getEndPoint()::close);
-                throw new SSLException("too many TLS records without data");
+                throw refuse("too many TLS records without data");
             }
             if (!isEstablished) {
                 countHandshakeHeap((long) result.bytesConsumed() * HEAP_PER_HANDSHAKE_BYTE);
             }
+        } else if (result.bytesProduced() > 0 && !http().admitTlsRecord()) {
+            throw refuse("too many TLS records in one header");
         }
         return result;
     }
 
+    private SSLException refuse(String reason) {
+        getExecutor().execute(getEndPoint()::close);
+        return new SSLException(reason);
+    }
+
+    private CountedConnection http() {
+        return (CountedConnection) getSslEndPoint().getConnection();
+    }
+
     private void countHandshakeHeap(long bytes) {
         handshakeHeap.addAndGet(bytes);
-        ((CountedConnection) getSslEndPoint().getConnection()).countTlsBytes(bytes);
+        http().countTlsBytes(bytes);
     }
 
     private void leaveQueue() {

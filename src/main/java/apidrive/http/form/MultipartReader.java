@@ -147,6 +147,8 @@ final class MultipartReader {
                     tokens.setRecursionMode(RecursionMode.M_FLAT);  // a file can be a MIME message itself
                 } else if (state == EntityState.T_FIELD) {
                     header.with(tokens.getField().getName(), value(tokens.getField()));
+                } else if (state == EntityState.T_PREAMBLE || state == EntityState.T_EPILOGUE) {
+                    Bodies.read(tokens.getInputStream(), -1, MAX_FIELD_BYTES);  // mime4j would skip any length
                 }
             }
         } catch (MimeException | MimeIOException e) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
-import java.io.EOFException;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -18,11 +18,17 @@ import javax.net.ssl.SSLSocket;
 
 import apidrive.common.batch.FairQueue;
 import apidrive.common.tls.ServerCertificate;
+import apidrive.http.connection.SlowClientFilter;
 import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +56,15 @@ class TlsConnectionTest {
         connector.setHost(HOST);
         connector.setIdleTimeout(0);
         server.addConnector(connector);
+        server.setHandler(new Handler.Abstract() {
+            @Override
+            public boolean handle(Request request, Response response, Callback callback) {
+                request.setAttribute(SlowClientFilter.REACHED, true);  // keeps the connection open
+                response.setStatus(404);
+                Content.Source.consumeAll(request, callback);
+                return true;
+            }
+        });
         server.start();
     }
 
@@ -119,10 +134,29 @@ class TlsConnectionTest {
                 for (int update = 0; update < 100; update++) {
                     socket.startHandshake();
                 }
-                if (answer(socket).isEmpty()) {
-                    throw new EOFException();
-                }
+                sendSingleBytes(socket, "GET / HTTP/1.0\r\n\r\n");
+                new DataInputStream(socket.getInputStream()).readByte();
             });
+        }
+    }
+
+    @Test
+    void closes_a_connection_whose_header_has_hundreds_of_records() throws Exception {
+        try (SSLSocket socket = handshake("TLSv1.3")) {
+            assertThatIOException().isThrownBy(() -> {
+                sendSingleBytes(socket, "GET / HTTP/1.0\r\nX: " + "x".repeat(1_000) + "\r\n\r\n");
+                new DataInputStream(socket.getInputStream()).readByte();
+            });
+        }
+    }
+
+    @Test
+    void counts_neither_the_records_of_earlier_headers_nor_those_of_a_body() throws Exception {
+        try (SSLSocket socket = handshake("TLSv1.3")) {
+            String start = "PUT / HTTP/1.1\r\nHost: " + HOST + "\r\nContent-Length: ";
+            sendSingleBytes(socket, (start + "0\r\n\r\n").repeat(30) + start + "999\r\n\r\n" + "x".repeat(999));
+
+            assertThat(answer(socket).lines()).filteredOn(line -> line.contains(" 404 ")).hasSize(32);
         }
     }
 
@@ -150,6 +184,12 @@ class TlsConnectionTest {
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, connector.getLocalPort());
         socket.startHandshake();
         return socket;
+    }
+
+    private static void sendSingleBytes(SSLSocket socket, String text) throws IOException {
+        for (byte one : text.getBytes(UTF_8)) {
+            socket.getOutputStream().write(one);
+        }
     }
 
     private static String answer(Socket socket) throws IOException {

@@ -83,6 +83,17 @@ class FormTest {
     }
 
     @Test
+    void text_before_and_after_the_parts_is_ignored_up_to_a_limit() throws IOException {
+        String parts = file("a", "1") + END;
+        String text = "This is a MIME message.\r\n";
+
+        assertThat(bytes(read(MULTIPART, text + parts + "\r\n" + text))).isEqualTo("1");
+        for (String body : List.of(text.repeat(3_000) + parts, parts + "\r\n" + text.repeat(3_000))) {
+            assertThatThrownBy(() -> bytes(read(MULTIPART, body))).isInstanceOf(ProblemException.class);
+        }
+    }
+
+    @Test
     void the_names_of_fields_count_towards_their_size() {
         assertThatThrownBy(() -> read(MULTIPART, FIELD.replace("mode", "x".repeat(8_000)).repeat(9) + END))
                 .isInstanceOf(ProblemException.class);
