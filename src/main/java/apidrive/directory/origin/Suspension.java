@@ -81,6 +81,12 @@ public final class Suspension {
                 SELECT count(*) FROM directory.origin AS other
                  WHERE other.space = origin.space AND other.target IN (origin.target, me.account))"""
             .formatted(IS_OF_GROUP, Origins.MANAGES));
+    /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
+    private static final String MARK_UNREVIEWED = MARK.formatted("""
+            NOT %s AND EXISTS (
+                SELECT FROM directory.origin AS given
+                 WHERE given.kind = 'member' AND given.needs_review AND given.person = me.account
+                   AND given.space IN (origin.space, origin.first_space))""".formatted(Origins.MANAGES));
     private static final String LOCK_FORMER_MEMBERS = """
             SELECT person, space FROM directory.origin JOIN directory.account ON account.account = person
              WHERE number = ANY (?) ORDER BY person FOR NO KEY UPDATE OF account""";
@@ -179,7 +185,7 @@ public final class Suspension {
      * Suspends what an account has set up as the manager or administrator that it no longer is. The remaining ones
      * review it. Otherwise an intruder could hide a token from every reset, by creating it with a second administrator
      * and deleting that one. The shares and members of a group go on working, unless the account has disabled or
-     * deleted itself: no other account then answers for them.
+     * deleted itself, or its membership waits for a review: no other account then answers for them.
      *
      * @param actor the client that has taken the rights away
      */
@@ -202,6 +208,7 @@ public final class Suspension {
         Shares.passToGroups(connection, account);
         Shares.deleteUnauthorized(connection, account);
         suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
+        suspend(connection, MARK_UNREVIEWED, account);
         suspend(connection, MARK_CROWDED, account, space.orElse(null));
         Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
                 space.orElse(null), account);

@@ -326,6 +326,24 @@ class GroupsTest {
         stranger.json("POST", "/api/drive/jwt", "Name", editor.name(), "Password", PASSWORD).is(401);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_member_that_leaves_during_the_review_hides_no_link_and_no_member(boolean isRemovedByAccomplice) {
+        SyncApp robbed = newAdministrator();
+        SyncApp first = SyncApp.invite(admin, "first");
+        SyncApp second = SyncApp.invite(admin, "second");
+        appointManager(robbed, first);
+        TestClient owner = reset(robbed);
+        setRole(first, second, "manager").is(204);
+        String link = createLink(first.browser(), team + "/plan");
+
+        (isRemovedByAccomplice ? second : first).browser().delete(member(first)).is(204);
+
+        stranger.get(link).is(404);
+        second.browser().get(file).is(404);
+        assertThat(owner.get(REVIEW).text()).contains(second.name());
+    }
+
     @Test
     void removing_a_member_in_the_review_suspends_its_links_and_members() {
         SyncApp robbed = newAdministrator();
