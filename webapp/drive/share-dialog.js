@@ -2,7 +2,7 @@
 // page.css, forms.css and parts.css, and has an element #spoken.
 
 import { el } from '../shared/dom.js';
-import { button, copyField, form, iconButton, openDialog, submit } from '../shared/forms.js';
+import { button, form, iconButton, linkField, openDialog, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
@@ -43,7 +43,7 @@ function linkPanel(target, rules, create) {
   const settings = withLimitForDownloads(form([rightsField('Anyone with the link can', target), ...linkFields(rules)],
     [submit('Create link')], async (values) => {
       const share = await create(values, { Kind: 'link', ...chosenTerms(values) });
-      show(copyField('Your new link', share.Url, 'primary'), linkCode(share.Url),
+      show(linkField('Your new link', share.Url, 'primary'), linkCode(share.Url),
         el('div', { class: 'buttons' }, button('Create another link', () => show(settings))));
     }));
   const panel = el('div', { class: 'stack' }, settings);
@@ -101,7 +101,7 @@ async function showExisting(box, target, rules) {
   const shareRow = (share) => row(
     { tile: shareTile(share), name: [fullName(share), ' ', badgeOf(share)], about: termsOf(share) },
     share.Url && isActive(share) && iconButton('qr', 'QR code', name, () => openDialog(`Link to “${name}”`)
-      .show(copyField('Link', share.Url, 'primary'), linkCode(share.Url))),
+      .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
     share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
     ...actionsOf(share, reload));
   try {

@@ -86,6 +86,15 @@ export function copyField(label, value, kind = '') {
     button('Copy', ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));
 }
 
+export const isLoopback = (url) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
+
+/** A `copyField` for a link that is meant for other people. It says so if they cannot open it. */
+export function linkField(label, url, kind) {
+  return el('div', { class: 'stack' }, copyField(label, url, kind),
+    isLoopback(url) && el('small', { class: 'soft' }, 'This link works only on the computer that runs the drive. ',
+      'For other people, its operator must set --host and --url.'));
+}
+
 /**
  * A form that calls `act` with the values of its fields by name and the pressed button, one call at a time. An error
  * appears above the buttons.

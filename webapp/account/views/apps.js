@@ -18,8 +18,8 @@ const KINDS = [
     user: 'Name', secret: 'Password', address: ['WebDAV address', new URL('../../dav/', import.meta.url).href] },
   { id: 'token', title: 'Tokens', noun: 'token', use: 'For scripts and the command line.', secret: 'Token' },
   { id: 'access-key', title: 'Access keys', noun: 'access key',
-    use: 'For S3 programs. Your top folders are the buckets.', user: 'Key ID', secret: 'Secret',
-    address: ['Endpoint', new URL('../../s3', import.meta.url).href] },
+    use: 'For S3 programs. Your top folders are the buckets, unless their names have spaces or accents.',
+    user: 'Key ID', secret: 'Secret', address: ['Endpoint', new URL('../../s3', import.meta.url).href] },
 ];
 
 export const apps = {

@@ -99,7 +99,8 @@ export const review = {
       part.hidden = false;
       part.querySelector('ul').append(itemRow(item, session, reload));
     }));
-    return [head('Review', 'An intruder or a former member may have set these up. Keep what you recognize.',
+    return [head('Review', 'Keep what you recognize, and remove what an intruder or a former member has set up. '
+      + 'If you had only forgotten your password, keep all, and let links keep their addresses.',
       button('Keep all', () => keepLinks('Keep everything?', { IsAll: true }, reload))), suspended, working, more];
   },
 };

@@ -1,7 +1,7 @@
 // The dialogs that let a person in: invitations, reset links, and the removal of a lost second factor.
 
 import {
-  button, confirmAction, copyField, emailField, field, form, nameField, openDialog, option, submit,
+  button, confirmAction, emailField, field, form, linkField, nameField, openDialog, option, submit,
 } from '../../../shared/forms.js';
 import { sentence, until } from '../../../shared/format.js';
 import * as api from '../../api.js';
@@ -111,6 +111,6 @@ function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
     el('p', {}, SentTo ? `The invitation is sent to ${SentTo}. You can also pass on its link yourself. `
       : `Send this link to ${Name}, who chooses a password with it. `,
     `It works once, ${until(EndsAt)}, and is not shown again.`),
-    copyField('Link', Url, SentTo ? '' : 'primary'),
+    linkField('Link', Url, SentTo ? '' : 'primary'),
     el('div', { class: 'buttons' }, button('Done', dialog.close, SentTo ? 'primary' : '')));
 }

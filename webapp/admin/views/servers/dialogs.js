@@ -1,18 +1,16 @@
 // The dialogs that add and forget servers.
 
-import { button, copyField, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, copyField, form, isLoopback, openDialog, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
 import { host } from './table.js';
 
-const LOOPBACK = /^(localhost|127\.[\d.]+|\[::1\])$/;
-
 export async function addServer() {
   const [{ Url }, { Name, Closed }] = await Promise.all([api.get('node'), api.get('network')]);
   const dialog = openDialog('Add a server');
   const guide = el('a', { href: '../docs/network.html' }, 'how to set up a network');
-  const warning = LOOPBACK.test(new URL(Url).hostname) && el('p', { class: 'notice' },
+  const warning = isLoopback(Url) && el('p', { class: 'notice' },
     `Other machines cannot reach this server at ${Url}. To add one, first restart this server with `, ...address(),
     '.');
   if (!Closed) {

@@ -76,6 +76,9 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private void print(DrivePath top, List<Document> trash) {
+        if (trash.isEmpty()) {
+            err().println("The trash of " + top + " is empty.");
+        }
         PrintWriter out = out();
         String separator = "";
         for (List<Document> group : trash.stream().sorted(BY_TIME)

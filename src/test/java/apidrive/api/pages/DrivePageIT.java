@@ -313,6 +313,7 @@ class DrivePageIT extends DrivePageFixture {
         browser.type("password", "blue heron", Keys.ENTER);
         String file = URI.create(browser.copyFieldValue()).getPath() + "/floor.txt";
         browser.awaitElement(By.cssSelector(".qr path"));
+        browser.awaitText("works only on the computer that runs the drive");
         browser.assertFitsAndIsAccessible("drive-share");
         browser.click("With people");
         browser.type("name", "jonas", Keys.ENTER);
