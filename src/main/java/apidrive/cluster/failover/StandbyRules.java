@@ -17,6 +17,7 @@ import apidrive.cluster.failover.Server.Duty;
 final class StandbyRules {
     /** A standby that cannot stream from a working primary for this long is too far behind, or damaged. */
     private static final Duration STREAM_TIME = Duration.ofSeconds(10);
+    /** Multiplied by the number of clones in this epoch, so that a slow disk is not cloned for ever. */
     private static final Duration RECOVERY_TIME = Duration.ofMinutes(2);
     /** How long a standby that needs a new clone waits for another to take over its commits. */
     private static final Duration RETIRE_TIME = Duration.ofSeconds(10);
@@ -25,10 +26,12 @@ final class StandbyRules {
     private final Timer notStreamingAfterRecovery = new Timer();
     private final Timer notRetired = new Timer();
     private boolean isCloned;
+    private int clones;
 
     /** The server is now a copy of the primary of this epoch. */
     void recordClone() {
         isCloned = true;
+        clones++;
     }
 
     Action next(Roster roster, Server own, Observation seen, long nanos) {
@@ -84,7 +87,7 @@ final class StandbyRules {
         Duration stalled = notStreaming.update(isStalled, nanos);
         Duration afterRecovery = notStreamingAfterRecovery.update(isStalled && !isRecovering, nanos);
         if (isRecovering) {
-            return stalled.compareTo(RECOVERY_TIME) > 0;
+            return stalled.compareTo(RECOVERY_TIME.multipliedBy(Math.max(1, clones))) > 0;
         }
         return (local == Unavailable.DOWN ? stalled : afterRecovery).compareTo(STREAM_TIME) > 0;
     }

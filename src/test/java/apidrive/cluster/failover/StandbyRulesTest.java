@@ -42,6 +42,15 @@ class StandbyRulesTest {
         assertThat(observe(Unavailable.DOWN, 1)).isEqualTo(needsClone);
     }
 
+    @Test
+    void each_further_clone_gets_more_time_to_recover() {
+        rules.recordClone();
+        rules.recordClone();
+
+        assertThat(observe(Unavailable.STARTING, 240)).isEqualTo(Action.Plain.WAIT);
+        assertThat(observe(Unavailable.STARTING, 2)).isEqualTo(needsClone);
+    }
+
     /** Shows the rules this server once a second, and returns their last action. */
     private Action observe(LocalServer local, int seconds) {
         Observation seen = new Observation(own.address(), Observation.Intent.STAY, local,
