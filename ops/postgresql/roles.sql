@@ -7,7 +7,7 @@
 --   psql -v database=photos -v owner=photos_owner -v runner=photos -f ops/postgresql/roles.sql
 --
 -- owner   owns the tables and migrates them when a newer WAR starts (APIDRIVE_JDBC_OWNER)
--- runner  reads and writes rows, and can create, alter or drop nothing; the node runs as this role (APIDRIVE_JDBC_USER)
+-- runner  reads and writes rows, and runs DDL only through a few functions; the node runs as this role (APIDRIVE_JDBC_USER)
 --
 -- Other databases of the server let every role connect unless a DBA revokes that: REVOKE CONNECT ON DATABASE ... FROM PUBLIC.
 -- Tested by ops/test/postgresql, ops/test/tomcat and ops/test/jetty.

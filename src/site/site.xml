@@ -62,6 +62,7 @@
       <item name="Stored formats" href="formats.html"/>
       <item name="Administration" href="administration.html"/>
       <item name="Metrics" href="metrics.html"/>
+      <item name="For the DBA" href="dba.html"/>
       <item name="SQL views" href="sql-views.html"/>
     </menu>
     <menu name="Write a client">

@@ -68,7 +68,7 @@ public final class ApiDriveCommand {
             new Group("More for files", "find", "mkdir", "cat", "rewind", "shares", "edit-share", "unshare", "get",
                     "spaces", "logout"),
             new Group("Keys and storage", "encryption", "access-key", "webhook", "storage", "member"),
-            new Group("Server", "serve", "demo", "admin-link", "status", "slots"),
+            new Group("Server", "serve", "demo", "admin-link", "migrate", "status", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
             new Group("Repair", "fsck", "sync-replicas", "directory"),
             new Group("Backup", "backup", "restore-backup", "export"),

@@ -14,6 +14,7 @@ import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Disk;
+import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class NodeDatabase implements AutoCloseable {
     private static final String JNDI_RUNNER = "java:comp/env/jdbc/apidrive";
     private static final String JNDI_OWNER = "java:comp/env/jdbc/apidrive-owner";
     private static final long RETRY_MILLIS = 500;
+    private static final Duration ONE_ATTEMPT = Duration.ofSeconds(4);  // a pool gives up after five
 
     private final ConnectionPools pools;
     private final Optional<EmbeddedDatabase> embedded;
@@ -68,12 +70,23 @@ public final class NodeDatabase implements AutoCloseable {
         }).orElseGet(() -> open(config, config.postgres().startTimeout(), true));
     }
 
+    /** Migrates a schema without a node. Throws {@link IllegalStateException} with a message for the DBA. */
+    public static void migrate(Schema schema, NodeConfig.Jdbc jdbc) {
+        try (ConnectionPools pools = schema == Schema.NODE ? ConnectionPools.ofNode(jdbc, 1)
+                : ConnectionPools.ofDirectory(jdbc, 1)) {
+            pools.asOwner(owner -> {
+                await(owner, pools.runner(), ONE_ATTEMPT);
+                return Migrations.of(schema).migrate(owner, pools.runner());
+            });
+        }
+    }
+
     /** See {@link ConnectionPools#asOwner}. */
     public <T> T asOwner(Function<DataSource, T> work) {
         return pools.asOwner(work);
     }
 
-    /** Migrates a schema in the node's own database; see {@link apidrive.common.sql.Migrations#migrate}. */
+    /** Migrates a schema in the node's own database; see {@link Migrations#migrate}. */
     public int migrate(Schema schema) {
         return pools.migrate(schema);
     }
@@ -108,7 +121,7 @@ public final class NodeDatabase implements AutoCloseable {
                         new DirectoryLocation(config, pools, config.directory().isEmbedded(), isCommand)))
                 .orElseGet(() -> embedded(config, isCommand));
         try {
-            database.asOwner(owner -> database.await(owner, timeout));
+            database.asOwner(owner -> await(owner, database.runner(), timeout));
         } catch (IllegalStateException e) {
             database.close();
             throw e;
@@ -149,18 +162,18 @@ public final class NodeDatabase implements AutoCloseable {
         }
     }
 
-    private Void await(DataSource owner, Duration timeout) {
+    private static Void await(DataSource owner, DataSource runner, Duration timeout) {
         long begin = System.nanoTime();
         boolean isLogged = false;
         while (true) {
-            try (Connection ofOwner = owner.getConnection(); Connection ofRunner = runner().getConnection()) {
+            try (Connection ofOwner = owner.getConnection(); Connection ofRunner = runner.getConnection()) {
                 LOG.debug("database answers {} {}", ofOwner, ofRunner);
                 return null;
             } catch (SQLException e) {
                 String reason = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
                 if (System.nanoTime() - begin > timeout.toNanos()) {
-                    throw new IllegalStateException("The database did not answer within " + timeout + ": " + reason,
-                            e);
+                    throw new IllegalStateException("The database did not answer within " + timeout.toSeconds()
+                            + " seconds: " + reason, e);
                 }
                 if (!isLogged && !Thread.currentThread().isInterrupted()) {
                     LOG.warn("The node waits for its database: {}", reason);

@@ -66,7 +66,8 @@ public record NodeKeys(Optional<KeyRing> network, Optional<MasterKey> master) {
             throw missing(file, Setting.NETWORK_KEY_FILE, state.isNew()
                     ? "To join a drive, give this server a join token, or copy the drive's key files. To join an open "
                             + "network, set APIDRIVE_OPEN_NETWORK=true."
-                    : "This server belongs to a drive, so it creates no new key. " + LOST);
+                    : "This server belongs to a drive, so it creates no new key. " + LOST + " If no copy is left, "
+                            + "give all servers the same new file: openssl rand -hex 32 > network.key");
         });
         if (Files.notExists(master) && (state.wasFull() || config.network().isOpen())) {
             throw missing(master, Setting.MASTER_KEY_FILE,

@@ -14,7 +14,7 @@ import apidrive.common.config.ConfigException;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** A command that has each setting of a node as an option, and works on local files. */
+/** A command that has each setting of a node as an option. */
 abstract class NodeCommand extends Subcommand {
     @Option(names = {"-q", "--quiet"}, description = "No progress on stderr, only errors.")
     private boolean isQuiet;

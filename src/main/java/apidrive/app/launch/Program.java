@@ -33,7 +33,7 @@ public final class Program {
         KeysCommand keys = new KeysCommand();
         commands.addSubcommand(KeysCommand.NAME, keys.spec());
         commands.addSubcommand(new DemoCommand(war));
-        Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand())
+        Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand())
                 .forEach(command -> commands.addSubcommand(command.withSettings()));
         return commands.setExecutionStrategy(parsed -> {
             ParseResult last = last(parsed);

@@ -21,7 +21,7 @@ public enum Schema {
     Schema(String schema, String ownerSetting) {
         this.schema = schema;
         this.refusal = "The database schema could not be migrated, and is unchanged. If a privilege is missing, let "
-                + ownerSetting + " name a role that may create tables, or migrate with one first. ";
+                + ownerSetting + " name a role that may create tables, or run 'apidrive migrate' with one. ";
     }
 
     /** Whether the database has this schema, in any version. */
