@@ -31,6 +31,8 @@ final class TlsConnection extends SslConnection {
 
     /** Parsed, a hello that lists many certificate authorities takes 21 times its length. */
     private static final int HEAP_PER_HANDSHAKE_BYTE = 32;
+    /** Only this much is freed after a handshake, because the session keeps lists from a larger hello. */
+    private static final int USUAL_HANDSHAKE_HEAP = 2_048 * HEAP_PER_HANDSHAKE_BYTE;
     /**
      * Jetty reads on, outside all queues, while records arrive that have no data, such as key updates (RFC 8446
      * §4.6.3). A handshake has about five of them. A long transfer earns more.
@@ -58,7 +60,7 @@ final class TlsConnection extends SslConnection {
             @Override
             public void handshakeSucceeded(Event event) {
                 isEstablished = true;
-                countHandshakeHeap(-handshakeHeap.get());
+                countHandshakeHeap(-Math.min(handshakeHeap.get(), USUAL_HANDSHAKE_HEAP));
                 leaveQueue();  // this thread may go on with the first request
             }
         });
@@ -110,9 +112,7 @@ final class TlsConnection extends SslConnection {
             if (emptyRecords.incrementAndGet() > MAX_EMPTY_RECORDS + earned) {
                 throw refuse("too many TLS records without data");
             }
-            if (!isEstablished) {
-                countHandshakeHeap((long) result.bytesConsumed() * HEAP_PER_HANDSHAKE_BYTE);
-            }
+            countHandshakeHeap((long) result.bytesConsumed() * HEAP_PER_HANDSHAKE_BYTE);
         } else if (result.bytesProduced() > 0 && !http().admitTlsRecord()) {
             throw refuse("too many TLS records in one header");
         }

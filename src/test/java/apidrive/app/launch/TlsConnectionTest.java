@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 import apidrive.common.batch.FairQueue;
@@ -172,16 +174,31 @@ class TlsConnectionTest {
         }
     }
 
+    @Test
+    void a_large_hello_still_counts_after_the_handshake() throws Exception {
+        String[] protocols = Collections.nCopies(30, "x".repeat(200)).toArray(String[]::new);
+
+        try (SSLSocket large = handshake("TLSv1.2", protocols); Socket first = unfinished();
+                Socket second = unfinished()) {
+            large.setSoTimeout(Math.toIntExact(MAX_WAIT.toMillis()));
+
+            assertThat(large.getInputStream().read()).as("evicted").isEqualTo(-1);
+        }
+    }
+
     private Socket unfinished() throws IOException {
         Socket socket = new Socket(HOST, connector.getLocalPort(), InetAddress.getByName("127.0.0.2"), 0);
         socket.getOutputStream().write(START_OF_HELLO);
         return socket;
     }
 
-    private SSLSocket handshake(String version) throws Exception {
+    private SSLSocket handshake(String version, String... applicationProtocols) throws Exception {
         SSLContext context = SSLContext.getInstance(version);
         context.init(null, SslContextFactory.TRUST_ALL_CERTS, null);
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, connector.getLocalPort());
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(applicationProtocols);
+        socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
     }
