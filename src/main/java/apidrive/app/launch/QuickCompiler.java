@@ -13,12 +13,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits HotSpot to its quick compiler, C1, through compiler directives (JEP 165). A transfer runs for seconds, and
  * the optimising compiler, C2, took a third of its CPU time. Without C2, a get of 1 GiB took 5.7 s instead of 7.0 s,
- * and one of 4 GiB still used a fifth less CPU. Only digests keep C2, for the processor's SHA-256 instructions.
+ * and one of 4 GiB still used a fifth less CPU. Only digests and the ciphers of TLS keep C2, for the processor's
+ * SHA-256 and AES instructions.
  */
 final class QuickCompiler {
     private static final Logger LOG = LoggerFactory.getLogger(QuickCompiler.class);
     private static final String DIRECTIVES = """
-            [ { match: ["sun/security/provider/*.*", "java/security/*.*"], c2: { Exclude: false } },
+            [ { match: ["sun/security/provider/*.*", "java/security/*.*", "com/sun/crypto/provider/*.*"],
+                c2: { Exclude: false } },
               { match: ["*.*"], c2: { Exclude: true } } ]
             """;
 
