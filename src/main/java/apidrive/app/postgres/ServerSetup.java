@@ -98,6 +98,10 @@ final class ServerSetup {
         for (int port : ports) {
             try (ServerSocket socket =
                     new ServerSocket(port, 1, address.equals("*") ? null : InetAddress.getByName(address))) {
+                InetAddress local = InetAddress.getByName(LOCAL_HOST);  // the server listens there too
+                if (!socket.getInetAddress().isAnyLocalAddress() && !socket.getInetAddress().equals(local)) {
+                    new ServerSocket(socket.getLocalPort(), 1, local).close();
+                }
                 return socket.getLocalPort();
             } catch (BindException e) {
                 continue;
