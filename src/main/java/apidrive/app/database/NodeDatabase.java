@@ -3,6 +3,9 @@ package apidrive.app.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.naming.InitialContext;
@@ -70,8 +73,22 @@ public final class NodeDatabase implements AutoCloseable {
         }).orElseGet(() -> open(config, config.postgres().startTimeout(), true));
     }
 
-    /** Migrates a schema without a node. Throws {@link IllegalStateException} with a message for the DBA. */
-    public static void migrate(Schema schema, NodeConfig.Jdbc jdbc) {
+    /**
+     * Migrates the external databases in the settings, without a node or its keys. Returns the names of their schemas.
+     * Throws {@link IllegalStateException} with a message for the DBA.
+     */
+    public static List<String> migrateExternal(NodeConfig config) {
+        Map<Schema, NodeConfig.Jdbc> places = new EnumMap<>(Schema.class);
+        config.postgres().jdbc().ifPresent(jdbc -> places.put(Schema.NODE, jdbc));
+        if (!config.directory().isEmbedded()) {
+            config.directory().jdbc().or(config.postgres()::jdbc)
+                    .ifPresent(jdbc -> places.put(Schema.DIRECTORY, jdbc));
+        }
+        places.forEach(NodeDatabase::connectAndMigrate);
+        return places.keySet().stream().map(Schema::sqlName).toList();
+    }
+
+    private static void connectAndMigrate(Schema schema, NodeConfig.Jdbc jdbc) {
         try (ConnectionPools pools = schema == Schema.NODE ? ConnectionPools.ofNode(jdbc, 1)
                 : ConnectionPools.ofDirectory(jdbc, 1)) {
             pools.asOwner(owner -> {

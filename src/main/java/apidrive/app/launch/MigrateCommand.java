@@ -1,14 +1,12 @@
 package apidrive.app.launch;
 
-import java.util.Optional;
+import java.util.List;
 
 import apidrive.app.backup.Console;
 import apidrive.app.database.NodeDatabase;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
-import apidrive.common.config.NodeConfig;
-import apidrive.common.sql.Schema;
 import picocli.CommandLine.Command;
 
 /** {@code migrate}: lets a DBA create or upgrade the tables, so that no node needs the owner's password. */
@@ -20,22 +18,12 @@ import picocli.CommandLine.Command;
 final class MigrateCommand extends NodeCommand {
     @Override
     int run(Console console) {
-        NodeConfig config = ConfigReader.ofProcess();
-        Optional<NodeConfig.Jdbc> node = config.postgres().jdbc();
-        Optional<NodeConfig.Jdbc> directory =
-                config.directory().jdbc().or(() -> config.directory().isEmbedded() ? Optional.empty() : node);
-        if (node.isEmpty() && directory.isEmpty()) {
+        List<String> schemas = NodeDatabase.migrateExternal(ConfigReader.ofProcess());
+        if (schemas.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "name a database with --jdbc-url or --directory-jdbc-url; "
                     + "a node migrates its embedded PostgreSQL by itself");
         }
-        node.ifPresent(jdbc -> migrate(Schema.NODE, jdbc));
-        directory.ifPresent(jdbc -> migrate(Schema.DIRECTORY, jdbc));
+        schemas.forEach(schema -> out().println("The schema " + schema + " is ready for this build."));
         return ExitCode.DONE;
-    }
-
-    private void migrate(Schema schema, NodeConfig.Jdbc jdbc) {
-        NodeDatabase.migrate(schema, jdbc);
-        out().printf("The schema %s is ready for this build and the role %s.%n", schema.sqlName(),
-                jdbc.runner().name());
     }
 }
