@@ -19,11 +19,12 @@ export const server = {
       const found = all.filter((row) => (!checked || isChanged(row))
         && `${row.Key} ${row.Value} ${row.Meaning}`.toLowerCase().includes(text));
       box.replaceChildren(found.length === 0 ? el('p', { class: 'empty' }, 'No setting matches.') : '',
-        ...[...new Set(found.map((row) => row.Group))].map((title) =>
-          group(title, found.filter((row) => row.Group === title), checked || text !== '')));
+        ...[...new Set(found.map((row) => row.Group))].map((title, index) =>
+          group(title, found.filter((row) => row.Group === title), index === 0 || checked || text !== '')));
     };
     draw();
-    view.replaceChildren(intro('This server reads these settings when it starts, so a change needs a restart.'),
+    view.replaceChildren(intro('Change these settings in the options, the environment or the file '
+      + 'apidrive.properties of this server, and restart it.'),
       card('', el('div', { class: 'filter', role: 'search', input: draw }, search, changedOnly), box));
   },
 };

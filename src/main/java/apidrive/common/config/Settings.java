@@ -197,8 +197,14 @@ public final class Settings {
         for (String key : properties.stringPropertyNames()) {
             Setting.ofKey(key).ifPresentOrElse(
                     setting -> putIfUnset(setting, properties.getProperty(key), file),
-                    () -> errors.add(key + " in " + file + " is not a setting of API Drive"));
+                    () -> errors.add(key + " in " + file + " is not a setting of API Drive" + suggestion(key)));
         }
+    }
+
+    /** Also finds the key of a file that was written like an environment variable. */
+    private static String suggestion(String key) {
+        return ForeignVariables.nearMiss(key).or(() -> ForeignVariables.nearMiss("APIDRIVE_" + key))
+                .map(meant -> "; did you mean " + meant.key() + "?").orElse("");
     }
 
     private void putIfUnset(Setting setting, String text, Path file) {

@@ -216,7 +216,7 @@ class AdminPageIT {
     @Test
     void settings_are_grouped_searched_and_reduced_to_the_changed_ones() {
         browser.show("settings/server");
-        assertThat(browser.text()).contains("Copies and repair").doesNotContain("APIDRIVE_");
+        assertThat(browser.text()).contains("APIDRIVE_SLOTS", "Copies and repair").doesNotContain("APIDRIVE_COPIES");
 
         browser.clickOn("#view [type=checkbox]");
         assertThat(browser.text()).contains("APIDRIVE_SLOTS\n1000").doesNotContain("APIDRIVE_SMTP_URL");

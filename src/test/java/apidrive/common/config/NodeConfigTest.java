@@ -91,6 +91,14 @@ class NodeConfigTest {
     }
 
     @Test
+    void suggests_the_right_key_for_a_wrong_one_in_the_file() throws IOException {
+        Files.writeString(folder.resolve("apidrive.properties"), "APIDRIVE_ZONE = a\nslotz = 1\n");
+
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of())))
+                .hasMessageContainingAll("did you mean zone?", "did you mean slots?");
+    }
+
+    @Test
     void reports_all_invalid_and_unknown_settings_at_once() throws IOException {
         Files.writeString(folder.resolve("apidrive.properties"), "colour = blue\n");
         options.setProperty("apidrive.shape", "round");
