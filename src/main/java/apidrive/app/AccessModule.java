@@ -174,7 +174,7 @@ final class AccessModule implements AutoCloseable {
 
     private PasswordMail passwordMail(Database database) {
         return new PasswordMail(mailer, new Accounts(database), passwords(database),
-                new LoginThrottle(database, clock), config.url());
+                new LoginThrottle(database, clock), config.publicUrl());
     }
 
     /** The resources for accounts, shares and search. {@code database} is the directory's database. */
@@ -188,7 +188,8 @@ final class AccessModule implements AutoCloseable {
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials, reviews,
                         new AccessTokens(jwts, sessions), passwordMail(database)),
-                new SecondFactorResource(authenticator, sessions, passwords, secondFactors(database), config.url()),
+                new SecondFactorResource(authenticator, sessions, passwords, secondFactors(database),
+                        config.publicUrl()),
                 new SecondFactorAdminResource(database, secondFactors(database)),
                 new MailResource(passwordMail(database), new MailStatus(database)),
                 new ShareAdminResource(shares, new OldLinks(database)),
@@ -202,7 +203,7 @@ final class AccessModule implements AutoCloseable {
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
-                        new Recipients(database), policies(), config.url(), clock),
+                        new Recipients(database), policies(), config.publicUrl(), clock),
                 new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
                 new SearchResource(authenticator, search, new Recipients(database)),
                 new RecentResource(authenticator, new RecentFiles(database)),

@@ -159,7 +159,7 @@ final class AdminModule implements AutoCloseable {
         return List.of(new DocumentReader(), new AdministratorRecheck(),
                 new SessionResource(authenticator, connection, new NodeSessions(database),
                         new LoginThrottle(directory, clock), audit),
-                new TokenResource(directory, config.url(), clock));
+                new TokenResource(directory, config.publicUrl(), clock));
     }
 
     private List<Object> nodeResources(ClientTraffic traffic, InlineUsageJob inline) {

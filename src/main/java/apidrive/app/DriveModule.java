@@ -189,7 +189,8 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));
         access.mailer().ifPresent(mailer ->
-                jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, mailer, config.url())));
+                jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, mailer,
+                        config.publicUrl())));
         jobs.add(inline);
         jobs.addAll(hifadhi.jobs());
         this.receivers =

@@ -110,7 +110,7 @@ final class StoreModule implements AutoCloseable {
                 new LoginThrottle(directory, context.clock()));
         return List.of(new CloudResource(access.authenticator(), stores, clouds),
                 new SignOutLinkResource(access.authenticator(), signIn.sessions()),
-                new ProviderListResource(clouds.providers(), config.url()),
-                new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.url()));
+                new ProviderListResource(clouds.providers(), config.publicUrl()),
+                new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.publicUrl()));
     }
 }

@@ -45,7 +45,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         Favourites favourites = new Favourites(database);
         DeletedFiles deleted = new DeletedFiles(database, new Trash(directory, database));
         Previews previews = new Previews(database, drives, thumbnails, deleted);
-        URI url = context.config().url();
+        URI url = context.config().publicUrl();
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
                 previews,

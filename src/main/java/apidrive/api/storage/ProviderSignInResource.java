@@ -53,7 +53,7 @@ public final class ProviderSignInResource {
     private final JwtSigner signer;
     private final URI url;
 
-    /** {@code url} is the address of this node, with which the redirect URIs begin. */
+    /** {@code url} is the public URL of the drive, with which the redirect URIs begin. */
     public ProviderSignInResource(ProviderSignIn signIn, Stores stores, JwtSigner signer, URI url) {
         this.authenticator = signIn.authenticator();
         this.stores = stores;

@@ -61,7 +61,8 @@ public final class ConfigReader {
         int pool = (int) values.number(POOL, 4, 200);
         long slots = slots();
         NodeConfig.Serve serve = new NodeConfig.Serve(values.text(HOST), port, tls(), values.optionalPath(ACCESS_LOG));
-        URI url = url(serve);
+        URI url = url(URL, URI.create(serve.scheme() + "://localhost:" + serve.port()));
+        URI publicUrl = url(PUBLIC_URL, url);
         NodeConfig.Postgres postgres = new NodeConfig.Postgres(databases.jdbc(),
                 values.duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 values.optionalPort(Setting.DIRECTORY_PORT));
@@ -69,9 +70,9 @@ public final class ConfigReader {
                 values.duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)),
                 values.size(CACHE_BYTES, 1L << 40));
         NodeConfig.Directory directory = databases.directory();
-        NodeConfig config = new NodeConfig(data, serve, url, values.label(ZONE), postgres, directory, chunks,
-                objects(), protocols.protocols(url, port), protocols.hifadhi(url, port), access(data), clients(),
-                stores.members(url), network(data, slots), stores.clouds(), settings);
+        NodeConfig config = new NodeConfig(data, serve, url, publicUrl, values.label(ZONE), postgres, directory,
+                chunks, objects(), protocols.protocols(List.of(url, publicUrl), port), protocols.hifadhi(url, port),
+                access(data), clients(), stores.members(url), network(data, slots), stores.clouds(), settings);
         values.requireValid();
         return config;
     }
@@ -192,9 +193,9 @@ public final class ConfigReader {
         return certificate.flatMap(chain -> key.map(file -> new TlsFiles(chain, file)));
     }
 
-    private URI url(NodeConfig.Serve serve) {
-        return httpUrl(values.text(URL).isEmpty() ? serve.scheme() + "://localhost:" + serve.port() : values.text(URL))
-                .orElseGet(() -> values.reject(URL, HTTP_URL_RULE, null));
+    private URI url(Setting setting, URI ifEmpty) {
+        return httpUrl(values.text(setting).isEmpty() ? ifEmpty.toString() : values.text(setting))
+                .orElseGet(() -> values.reject(setting, HTTP_URL_RULE, ifEmpty));
     }
 
     private List<AddressRange> ranges(Setting setting) {

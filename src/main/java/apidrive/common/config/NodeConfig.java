@@ -11,14 +11,15 @@ import java.util.Set;
 /**
  * The validated settings of a node. {@link Setting} documents their ranges and defaults.
  *
- * @param data     the absolute path of the node's folder
- * @param url      the public URL of this node, without a trailing slash
- * @param zone     the node's failure domain, such as a rack or a site
- * @param settings the raw values, and the source of each
+ * @param data      the absolute path of the node's folder
+ * @param url       the URL of this node, without a trailing slash
+ * @param publicUrl the URL of the drive in links for people, also without one
+ * @param zone      the node's failure domain, such as a rack or a site
+ * @param settings  the raw values, and the source of each
  */
-public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres postgres, Directory directory,
-        Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access, Clients clients,
-        DesktopConfig members, Network network, CloudConfig clouds, Settings settings) {
+public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String zone, Postgres postgres,
+        Directory directory, Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access,
+        Clients clients, DesktopConfig members, Network network, CloudConfig clouds, Settings settings) {
     /** The HTTP server of the {@code serve} command. Port 0 selects a free port. Members get {@code tls} too. */
     public record Serve(String host, int port, Optional<TlsFiles> tls, Optional<Path> accessLog) {
         public String scheme() {

@@ -36,7 +36,7 @@ final class ProtocolSettingsReader {
         this.values = values;
     }
 
-    NodeConfig.Protocols protocols(URI url, int port) {
+    NodeConfig.Protocols protocols(List<URI> ownUrls, int port) {
         Set<ProtocolName> open = values.text(PROTOCOLS).isEmpty() ? EnumSet.allOf(ProtocolName.class)
                 : EnumSet.noneOf(ProtocolName.class);
         if (!values.text(PROTOCOLS).equals(NONE)) {
@@ -57,7 +57,7 @@ final class ProtocolSettingsReader {
                         .addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }
-        return new NodeConfig.Protocols(open, ports, values.flag(SOS_STRICT), s3Domain(url), s3Key(),
+        return new NodeConfig.Protocols(open, ports, values.flag(SOS_STRICT), s3Domain(ownUrls), s3Key(),
                 new NodeConfig.Dtfc(values.flag(DTFC_HTTPS), values.flag(DTFC_PERMANENT_DELETES),
                         (int) values.number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(),
                         values.optionalPath(DTFC_PEER_FILE),
@@ -75,18 +75,20 @@ final class ProtocolSettingsReader {
                         "must be host or host:port"),
                 values.number(Setting.HIFADHI_CACHE_LIMIT, 0, MAX_CACHE_GIB) << 30,
                         values.flag(Setting.HIFADHI_HOME_PAGE),
-                values.text(URL).isEmpty() ? Optional.empty() : Optional.ofNullable(url), port);
+                values.text(URL).isEmpty() ? Optional.empty() : Optional.of(url), port);
     }
 
-    private Optional<String> s3Domain(URI url) {
+    private Optional<String> s3Domain(List<URI> ownUrls) {
         String domain = values.text(Setting.S3_DOMAIN).toLowerCase(Locale.ROOT);
         if (domain.isEmpty()) {
             return Optional.empty();
         }
         if (!domain.matches("[a-z0-9-]+(\\.[a-z0-9-]+)*")) {
             values.addError(name(Setting.S3_DOMAIN) + " must be a host name, such as s3.example.org");
-        } else if (("." + url.getHost()).toLowerCase(Locale.ROOT).endsWith("." + domain)) {
-            values.addError(name(Setting.S3_DOMAIN) + " must not include the host of " + name(Setting.URL));
+        } else if (ownUrls.stream().map(url -> "." + url.getHost().toLowerCase(Locale.ROOT))
+                .anyMatch(host -> host.endsWith("." + domain))) {
+            values.addError(name(Setting.S3_DOMAIN) + " must not include the host of " + name(Setting.URL) + " or "
+                    + name(Setting.PUBLIC_URL));
         }
         return Optional.of(domain);
     }

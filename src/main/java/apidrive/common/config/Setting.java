@@ -78,6 +78,8 @@ public enum Setting {
     RESTORE_WINDOW("2d", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
             + "restored, 0s to 366d; shorter when less than 5 % of the slots are free"),
 
+    PUBLIC_URL("", "The one URL at which people reach the drive, such as a load balancer's, the same on all full "
+            + "nodes; links and e-mails begin with it; empty: URL"),
     NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),
     JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "

@@ -10,7 +10,7 @@ public enum SettingGroup {
     DATABASE("Database", Setting.JDBC_USER, Setting.DIRECTORY_POOL),
     ACCESS("Access and e-mail", Setting.PUBLIC_ACCESS, Setting.SMTP_FROM),
     COPIES("Copies and repair", Setting.COPIES, Setting.RESTORE_WINDOW),
-    NETWORK("Network", Setting.NETWORK, Setting.PARTITIONS),
+    NETWORK("Network", Setting.PUBLIC_URL, Setting.PARTITIONS),
     LIMITS("Limits", Setting.OBJECT_BYTES, Setting.LIFETIME),
     PROTOCOLS("Protocols and S3", Setting.PROTOCOLS, Setting.S3_BUCKETS),
     STORES("Desktops and clouds as stores", Setting.STORE_REPAIR_DELAY, Setting.BOX_URLS),

@@ -30,13 +30,14 @@ public final class HostFilter extends HttpFilter {
             List.of("X-Forwarded-For", "X-Forwarded-Proto", "X-Forwarded-Host", "Forwarded");
 
     private final boolean isOnLoopback;
-    private final String ownName;
+    private final transient List<String> ownNames;
     private final transient List<String> domains;
     private final transient ClientAddresses addresses;
 
     public HostFilter(NodeConfig config, ClientAddresses addresses) {
         this.isOnLoopback = config.serve().host().equalsIgnoreCase(LOCALHOST) || isLoopback(config.serve().host());
-        this.ownName = config.url().getHost().toLowerCase(Locale.ROOT);
+        this.ownNames = Stream.of(config.url(), config.publicUrl())
+                .map(url -> url.getHost().toLowerCase(Locale.ROOT)).toList();
         this.domains = Stream.concat(Stream.of(LOCALHOST), config.protocols().domains().keySet().stream()).toList();
         this.addresses = addresses;
     }
@@ -57,7 +58,7 @@ public final class HostFilter extends HttpFilter {
     /** A stranger's name server answers neither for an IP address, nor for a name without a dot. */
     private boolean isKnown(String host) {
         String name = host.toLowerCase(Locale.ROOT);
-        return name.indexOf('.') < 0 || name.equals(ownName) || AddressRange.address(literal(name)).isPresent()
+        return name.indexOf('.') < 0 || ownNames.contains(name) || AddressRange.address(literal(name)).isPresent()
                 || domains.stream().anyMatch(domain -> ("." + name).endsWith("." + domain));
     }
 

@@ -41,7 +41,7 @@ public final class TokenResource {
     private final URI url;
     private final InstantSource clock;
 
-    /** {@code database} is the directory's; {@code url} is the public URL of this node. */
+    /** {@code database} is the directory's; {@code url} is the public URL of the drive. */
     public TokenResource(Database database, URI url, InstantSource clock) {
         this.database = database;
         this.credentials = new Credentials(database);
