@@ -16,8 +16,8 @@ public enum DirectoryState {
             + "this server. If the directory is lost for good, 'apidrive directory restore' brings back its last "
             + "dump."),
     NO_MAJORITY("Too few of the servers that keep the directory are running, or they cannot reach each other.",
-            "A failover can take a minute. If this lasts, start them, or repair the network; the drive then goes on by "
-            + "itself. If they are lost for good, run 'apidrive directory take-over' on a server that is left."),
+            "A failover can take a minute. If this lasts, start them, or repair the network; the drive then goes on "
+            + "by itself. If they are lost for good, run 'apidrive directory take-over' on a server that is left."),
     NOT_FOUND("No other server has told this one where the directory is.",
             "Check that a server of APIDRIVE_JOIN runs and can use the directory, or set APIDRIVE_DIRECTORY_JDBC_URL. "
             + "If the directory is lost for good, 'apidrive directory restore' brings back its last dump."),
