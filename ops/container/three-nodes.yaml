@@ -4,7 +4,7 @@
 #
 # The nodes need no join token, because they share a volume in which node1 creates the keys.
 # Each URL works from both sides: browsers and curl send names below .localhost to this machine, and the containers
-# know them as aliases. Other programs use localhost with the node's port.
+# know them as the names of the services. Other programs use localhost with the node's port.
 name: apidrive-three
 
 x-settings: &settings
@@ -27,7 +27,7 @@ x-node: &node
 
 # No node waits for the health of another: after a restart, none is healthy alone.
 services:
-  node1:
+  node1.localhost:
     <<: *node
     build:
       context: ../..
@@ -37,10 +37,9 @@ services:
       APIDRIVE_URL: http://node1.localhost:8081
       APIDRIVE_PORT: "8081"
     ports: ["127.0.0.1:8081:8081"]
-    networks: {default: {aliases: [node1.localhost]}}
     volumes: ["node1:/var/lib/apidrive", "keys:/var/lib/apidrive-keys"]
 
-  node2:
+  node2.localhost:
     <<: *node
     command: [wait-for-keys]
     environment:
@@ -48,10 +47,9 @@ services:
       APIDRIVE_URL: http://node2.localhost:8082
       APIDRIVE_PORT: "8082"
     ports: ["127.0.0.1:8082:8082"]
-    networks: {default: {aliases: [node2.localhost]}}
     volumes: ["node2:/var/lib/apidrive", "keys:/var/lib/apidrive-keys"]
 
-  node3:
+  node3.localhost:
     <<: *node
     command: [wait-for-keys]
     environment:
@@ -59,7 +57,6 @@ services:
       APIDRIVE_URL: http://node3.localhost:8083
       APIDRIVE_PORT: "8083"
     ports: ["127.0.0.1:8083:8083"]
-    networks: {default: {aliases: [node3.localhost]}}
     volumes: ["node3:/var/lib/apidrive", "keys:/var/lib/apidrive-keys"]
 
 volumes:
