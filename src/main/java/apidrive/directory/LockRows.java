@@ -39,7 +39,8 @@ public final class LockRows {
     private static final String ABOVE_OR_BELOW = """
             SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
               FROM directory.lock
-             WHERE space = ? AND (starts_with(?, path) OR ? AND starts_with(path, ?)) AND
+             WHERE space = ? AND (path = ? OR right(path, 1) IN ('', '/') AND starts_with(?, path)
+                                  OR ? AND starts_with(path, ?)) AND
             """ + IS_VALID;
     private static final String DELETE = "DELETE FROM directory.lock WHERE space = ? AND token = ?";
 
@@ -119,6 +120,6 @@ public final class LockRows {
         return Sql.rows(connection, ABOVE_OR_BELOW, row -> new Lock(row.getObject(1, UUID.class),
                 FilePath.parse(path.space(), row.getString(2)), row.getBoolean(3), row.getBoolean(4), row.getString(5),
                 Optional.ofNullable(row.getString(6)), Duration.ofSeconds(row.getLong(7))),
-                space, path.toString(), includesBelow, path.toString());
+                space, path.toString(), path.toString(), includesBelow, path.toString());
     }
 }

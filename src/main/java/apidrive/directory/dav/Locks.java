@@ -37,14 +37,23 @@ import apidrive.directory.right.Subjects;
 public final class Locks {
     private static final int MAX_OF_CREATOR = 1_000;  // in one space, where each write scans the locks
     private static final int MAX_SHARED = 32;  // a listing repeats a folder's locks for each file
+    private static final int MAX_BYTES_OF_SPACE = 4 << 20;  // a change of a folder reads all locks in it
+    private static final int MAX_BYTES_OF_CREATOR = MAX_BYTES_OF_SPACE / 4;
 
     private static final String DELETE_ENDED =
             "DELETE FROM directory.lock WHERE space = ? AND NOT (" + LockRows.IS_VALID + ")";
     private static final String INSERT = """
             INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, account, sign_in,
                                         address, entries, owner, ends_at)
-            SELECT ?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid, ?, ?, ?, now() + ? * interval '1 second'
-             WHERE (SELECT count(*) FROM directory.lock WHERE space = ? AND creator = ?) < ?""";
+            VALUES (?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid, ?, ?, ?, now() + ? * interval '1 second')""";
+    /** In memory, a lock takes about 200 bytes besides its texts, and each segment of its path 50. */
+    private static final String IS_FULL = """
+            SELECT FROM directory.lock, LATERAL (
+                   SELECT creator = ?, 200 + 50 * cardinality(entries) + octet_length(path)
+                                       + COALESCE(octet_length(owner), 0)) AS sized (is_own, bytes)
+             WHERE space = ?
+            HAVING count(*) FILTER (WHERE is_own) >= %d OR sum(bytes) FILTER (WHERE is_own) >= %d
+                OR sum(bytes) >= %d""".formatted(MAX_OF_CREATOR, MAX_BYTES_OF_CREATOR, MAX_BYTES_OF_SPACE);
     private static final String REFRESH = """
             UPDATE directory.lock SET ends_at = now() + ? * interval '1 second' WHERE space = ? AND token = ?""";
 
@@ -124,6 +133,9 @@ public final class Locks {
         Caller caller = change.caller();
         int space = found.space();
         Sql.run(connection, DELETE_ENDED, space);
+        if (Sql.first(connection, IS_FULL, row -> true, lock.creator(), space).isPresent()) {
+            throw FORBIDDEN.because("too many files in this space are locked; close some of them");
+        }
         List<Lock> others = LockRows.around(connection, space, lock.path());
         Optional<Lock> conflict = others.stream().filter(lock::conflictsWith).findFirst();
         if (conflict.isPresent()) {
@@ -132,12 +144,10 @@ public final class Locks {
         if (others.stream().filter(lock::overlaps).count() >= MAX_SHARED) {
             throw FILE_LOCKED.because("the lock would overlap " + MAX_SHARED + " other shared locks");
         }
-        if (Sql.run(connection, INSERT, space, lock.token(), lock.path().toString(), lock.isRecursive(),
+        Sql.run(connection, INSERT, space, lock.token(), lock.path().toString(), lock.isRecursive(),
                 lock.isExclusive(), lock.creator(), caller.account().orElse(null),
                 caller.credential().or(caller::session).orElse(null), Subjects.address(caller.client()),
                 connection.createArrayOf("bigint", found.entries().toArray()), lock.owner().orElse(null),
-                lock.timeout().toSeconds(), space, lock.creator(), MAX_OF_CREATOR) == 0) {
-            throw FORBIDDEN.because("you have " + MAX_OF_CREATOR + " locks in this space; close some files");
-        }
+                lock.timeout().toSeconds());
     }
 }

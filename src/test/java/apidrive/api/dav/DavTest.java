@@ -37,6 +37,8 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** WebDAV at one node. Each test has a folder in Ada's space, which contains {@code a.txt}. */
@@ -431,6 +433,24 @@ class DavTest {
 
         assertThat(concurrently(6, number -> transfer(editor, "COPY", "public/source", file)))
                 .containsOnly(204, 412).containsOnlyOnce(204);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"130, true, 403", "130, false, 200", "520, false, 403"})
+    void the_locks_of_an_account_and_of_a_space_are_limited_in_bytes(int count, boolean areOwn, int status) {
+        lock(ada, file);
+        node.database().update("""
+                INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, address, entries,
+                                            owner, ends_at)
+                SELECT space, gen_random_uuid(), repeat('p', 4000), false, false,
+                       CASE WHEN ? THEN creator ELSE 'another' END, 'filler', entries, repeat('o', 4000), ends_at
+                  FROM directory.lock, generate_series(1, ?) WHERE 'ada/' || path = ?""", areOwn, count, file);
+        ada.write(file + "-next", "text");
+
+        int answered = send(ada, "LOCK", file + "-next", LOCK).status();
+
+        node.database().execute("DELETE FROM directory.lock WHERE address = 'filler'");
+        assertThat(answered).isEqualTo(status);
     }
 
     @Test
