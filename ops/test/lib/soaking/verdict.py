@@ -1,4 +1,4 @@
-"""Judges a file of samples. It compares the median of the run's last third with those of the two before.
+"""Judges a file of samples. It compares the median of the run's last third with that of the one before.
 
 A value that grows steadily from zero rises by 67 %. Growth within the tolerances needs a longer run.
 """
@@ -11,6 +11,9 @@ MIB = 1 << 20
 MIN_SAMPLES = 10  # of the resources, in each third
 MAX_FAILED_SHARE = 0.2  # of an actor's steps, because a failover interrupts some
 MIN_REUSE = 10  # a server writes at least this many bytes of WAL for each byte by which its database grows
+# A faster machine dumps more often, so these tables are judged by their retention: 5 minutes, 12 hours and 7 days.
+DUMP_TABLES = "apidrive.directory_dump"
+MAX_DUMPS = 31 + 12 + 7
 
 # A value may rise by this share of itself, or by this amount if that is more.
 Tolerance = collections.namedtuple("Tolerance", "share amount")
@@ -74,8 +77,10 @@ class Run:
 
 def growth(run):
     for kind, tolerance in TOLERANCES.items():
-        for place, (first, second, last) in run.medians(kind).items():
-            before = max(first, second)  # a busy machine slows the clients, so a value can fall and come back
+        for place, (_, before, last) in run.medians(kind).items():
+            is_queue = kind == "rows" and 0 in run.thirds[kind][place][-1]  # it fills, and is emptied again
+            if is_queue or DUMP_TABLES in place:
+                continue
             if last - before > max(tolerance.share * before, tolerance.amount):
                 yield f"{kind} of {place}: rose from {before:,.1f} to {last:,.1f}"
 
@@ -85,6 +90,9 @@ def waste(run):
     for place, size in run.maxima("WAL bytes").items():
         if size > run.maxima("WAL limit")[place]:
             yield f"the WAL of {place} exceeded its limit, with {size:,} bytes"
+    for place, rows in run.maxima("rows").items():
+        if place.endswith(DUMP_TABLES) and rows > MAX_DUMPS:
+            yield f"{place} has {rows} dumps, more than their retention keeps"
     for place, rise in run.rises("database bytes").items():
         if MIN_REUSE * rise > run.rises("WAL written")[place]:
             yield f"{place} does not reuse freed space: it grew by {rise:,.0f} bytes"
