@@ -23,6 +23,7 @@ import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -107,7 +108,19 @@ public class Browser implements AutoCloseable {
     public void await(Supplier<String> what, BooleanSupplier condition) {
         new WebDriverWait(driver, MAX_WAIT, POLL_INTERVAL).withMessage(what)
                 .ignoring(StaleElementReferenceException.class)  // the page was redrawn between finding and reading
-                .until(any -> condition.getAsBoolean());
+                .until(any -> holds(condition));
+    }
+
+    /** Chromium aborts a command if the page is left meanwhile. Selenium has no exception of its own for that. */
+    private static boolean holds(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean();
+        } catch (WebDriverException e) {
+            if (e.getMessage().contains("aborted by navigation")) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     public void screenshot(String name) {
