@@ -34,8 +34,9 @@ public final class VisibleLog {
             SELECT jsonb_object_agg(entry, created_at ORDER BY created_at DESC)
               FROM directory.share JOIN directory.right USING (space, entry, subject)
              WHERE subject = ANY (?) AND space = ? AND may_see AND (ends_at IS NULL OR ends_at > now())""";
+    /** As text: PostgreSQL 13 returns a double, which the driver prints differently once a statement is prepared. */
     private static final String EACH_START =
-            "SELECT key::bigint, extract(epoch FROM value::timestamptz) FROM jsonb_each_text(?::jsonb)";
+            "SELECT key::bigint, extract(epoch FROM value::timestamptz)::text FROM jsonb_each_text(?::jsonb)";
     private static final String LAST_MOVE = """
             SELECT concat(' ', extract(epoch FROM max(placed_at))) FROM directory.entry
              WHERE space = ? AND entry = ANY (?)""";
