@@ -132,13 +132,15 @@ public final class Rewinds {
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
-        if (read(folder, moment, caller, past -> lacksParent(Comparison.of(past, folder, caller)))) {
-            directory.createFolder(folder.parent(), caller);
-        }
+        read(folder, moment, caller, past -> Comparison.of(past, folder, caller));  // checks the rights and the path
         stopIfBeforeReset(folder.space(), caller);
-        Rewind rewind = comparisons.run(() -> database.inTransactionByIndex(connection ->
-                TimeLimit.extend(connection, MAX_COMPARISON, same ->
-                        plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now))));
+        Rewind rewind = comparisons.run(() -> {
+            if (read(folder, moment, caller, past -> needsParent(Comparison.of(past, folder, caller), folder))) {
+                directory.createFolder(folder.parent(), caller);
+            }
+            return database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same ->
+                    plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now)));
+        });
         long end = System.nanoTime() + IN_REQUEST.toNanos();
         try {
             while (!rewind.isFinished() && System.nanoTime() - end < 0) {
@@ -173,14 +175,35 @@ public final class Rewinds {
                 reading.from(Past.at(connection, path.space(), caller, moment, directory.now())));
     }
 
-    private static boolean lacksParent(Comparison comparison) {
-        return comparison.target().entries().size() < comparison.target().path().keys().size();
+    /**
+     * Whether the folder's parent must be created first. If so, throws what {@link #plan} would, so that a refused
+     * rewind changes nothing. One transaction for both would hold the lock of the space during the comparison.
+     */
+    private static boolean needsParent(Comparison comparison, FilePath folder) throws SQLException {
+        if (comparison.target().entries().size() >= comparison.target().path().keys().size()) {
+            return false;
+        }
+        Past past = comparison.past();
+        requireReserves(past, folder);
+        Sql.first(past.connection(), FIND, Rewind::of, folder.space()).filter(last -> !last.isFinished())
+                .ifPresent(running -> requireSame(running, folder, past.moment()));
+        Optional<String> obstacle = TimeLimit.extend(past.connection(), MAX_COMPARISON, connection -> Sql.first(
+                connection, Comparison.WITH_DIFFERENCE + Comparison.OBSTACLES, row -> row.getString(1),
+                comparison.parameters()));
+        if (obstacle.isPresent()) {
+            throw Comparison.refusal(obstacle.get());
+        }
+        return true;
+    }
+
+    private static void requireReserves(Past past, FilePath folder) throws SQLException {
+        RowUsage.requireReserve(past.connection(), folder.space());
+        Quota.requireReserve(past.connection(), past.space());
     }
 
     private static Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
         Connection connection = past.connection();
-        RowUsage.requireReserve(connection, folder.space());
-        Quota.requireReserve(connection, past.space());
+        requireReserves(past, folder);
         Comparison comparison = Comparison.of(past, folder, caller);
         if (Sql.run(connection, START, past.space(), folder.toString(), comparison.target().path().toString(),
                 past.moment(), now, caller.name(), caller.client(), caller.account().orElse(null)) == 0) {

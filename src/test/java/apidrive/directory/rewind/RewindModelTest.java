@@ -60,7 +60,7 @@ class RewindModelTest extends RewindFixture {
             rewind = rewind("ada/" + folder, moment);
         } catch (ProblemException refused) {
             assertThat(refused).as("seed %d", seed).hasMessageContaining("rewind a folder above it");
-            assertThat(tree()).isEqualTo(before);
+            assertThat(tree()).as("the refused rewind of '%s', seed %d", folder, seed).isEqualTo(before);
             return;
         }
         assertThat(below(tree(), folder)).as("the rewind of '%s', seed %d", folder, seed)

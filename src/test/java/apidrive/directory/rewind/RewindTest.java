@@ -266,6 +266,29 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void a_refused_rewind_does_not_create_the_missing_parent() {
+        put(ada, "ada/a/parent/folder/inner/x", 10);
+        Instant moment = directory.now();
+        move(ada, "ada/a/", "ada/b/");
+        move(ada, "ada/b/parent/folder/inner/", "ada/a/");
+        Map<String, Long> before = tree();
+
+        assertThatThrownBy(() -> rewind("ada/a/parent/folder/", moment)).hasMessageContaining("now inside one");
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    @Test
+    void a_rewind_that_must_wait_for_another_does_not_create_the_missing_parent() {
+        put(ada, "ada/parent/folder/x", 10);
+        Instant moment = directory.now();
+        trash.add(path("ada/parent/"), ada, NONE);
+        startAndDie(moment);
+
+        assertThatThrownBy(() -> rewind("ada/parent/folder/", moment)).matches(REWIND_RUNNING::matches);
+        assertThat(tree()).isEmpty();
+    }
+
+    @Test
     void the_job_finishes_an_interrupted_rewind_whatever_clients_do_meanwhile() {
         List.of("a/x", "a/y", "b").forEach(file -> put(ada, "ada/" + file, 10));
         Instant moment = directory.now();
