@@ -81,18 +81,23 @@ public final class Shares {
                    creator = COALESCE((SELECT account FROM directory.account WHERE account = creator AND NOT is_group),
                                       ?)
              WHERE id = ?""";
+    /**
+     * The shares after an id that meet two conditions: one on the table, and one on {@link Share#SELECT}. Sorts first,
+     * so that a page does not compute the paths of all later pages too.
+     */
+    private static final String SORTED = """
+            SELECT found.* FROM (SELECT id FROM directory.share WHERE id > ? AND (%s) ORDER BY id OFFSET 0) AS sorted,
+                   LATERAL (%s AND id = sorted.id OFFSET 0) AS found
+             ORDER BY sorted.id""";
     private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id";
-    private static final String GIVEN = Share.SELECT + """
-            WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
-                      SELECT space FROM directory.membership JOIN directory.space ON account = group_id
-                       WHERE member = ?::uuid AND role <> 'viewer'
-                       UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid)))
-            ORDER BY id""";
-    private static final String RECEIVED = Share.SELECT + """
-            WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
-              AND (may_see OR may_add)
-              AND share.space = COALESCE((SELECT space FROM directory.space WHERE name = ?::text), share.space)
-            ORDER BY id""";
+    private static final String GIVEN = SORTED.formatted("""
+            creator = ?::uuid OR creator IS NULL AND ? OR space = ANY (ARRAY(
+                SELECT space FROM directory.membership JOIN directory.space ON account = group_id
+                 WHERE member = ?::uuid AND role <> 'viewer'
+                 UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid))""", Share.SELECT + "WHERE true");
+    private static final String RECEIVED = SORTED.formatted(
+            "subject = ANY (?) AND space = COALESCE((SELECT space FROM directory.space WHERE name = ?::text), space)",
+            Share.SELECT + "WHERE top = '/' AND (ends_at IS NULL OR ends_at > now()) AND (may_see OR may_add)");
     private static final String DELETE = """
             DELETE FROM directory.right AS granted USING directory.share
              WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
