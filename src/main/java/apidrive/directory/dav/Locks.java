@@ -39,6 +39,8 @@ public final class Locks {
     private static final int MAX_SHARED = 32;  // a listing repeats a folder's locks for each file
     private static final int MAX_BYTES_OF_SPACE = 4 << 20;  // a change of a folder reads all locks in it
     private static final int MAX_BYTES_OF_CREATOR = MAX_BYTES_OF_SPACE / 4;
+    private static final int BYTES_OF_LOCK = 200;  // in memory, besides its texts
+    private static final int BYTES_OF_NAME = 50;  // the same for each name in its path
 
     private static final String DELETE_ENDED =
             "DELETE FROM directory.lock WHERE space = ? AND NOT (" + LockRows.IS_VALID + ")";
@@ -46,14 +48,13 @@ public final class Locks {
             INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, account, sign_in,
                                         address, entries, owner, ends_at)
             VALUES (?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid, ?, ?, ?, now() + ? * interval '1 second')""";
-    /** In memory, a lock takes about 200 bytes besides its texts, and each segment of its path 50. */
-    private static final String IS_FULL = """
-            SELECT FROM directory.lock, LATERAL (
-                   SELECT creator = ?, 200 + 50 * cardinality(entries) + octet_length(path)
+    private static final String USAGE = """
+            SELECT count(*) FILTER (WHERE is_own) AS own, sum(bytes) FILTER (WHERE is_own) AS own_bytes,
+                   sum(bytes) AS all_bytes
+              FROM directory.lock, LATERAL (
+                   SELECT creator = ?, %d + %d * cardinality(entries) + octet_length(path)
                                        + COALESCE(octet_length(owner), 0)) AS sized (is_own, bytes)
-             WHERE space = ?
-            HAVING count(*) FILTER (WHERE is_own) >= %d OR sum(bytes) FILTER (WHERE is_own) >= %d
-                OR sum(bytes) >= %d""".formatted(MAX_OF_CREATOR, MAX_BYTES_OF_CREATOR, MAX_BYTES_OF_SPACE);
+             WHERE space = ?""".formatted(BYTES_OF_LOCK, BYTES_OF_NAME);
     private static final String REFRESH = """
             UPDATE directory.lock SET ends_at = now() + ? * interval '1 second' WHERE space = ? AND token = ?""";
 
@@ -128,14 +129,24 @@ public final class Locks {
         return found;
     }
 
+    private static void requireRoom(Connection connection, int space, String creator) throws SQLException {
+        Sql.each(connection, USAGE, row -> {
+            if (row.getLong("own") >= MAX_OF_CREATOR || row.getLong("own_bytes") >= MAX_BYTES_OF_CREATOR) {
+                throw FORBIDDEN.because("you have locked too many files in this space; close some of them");
+            }
+            if (row.getLong("all_bytes") >= MAX_BYTES_OF_SPACE) {
+                throw FORBIDDEN.because("all people together have locked too many files in this space; ask them to "
+                        + "close some, or try again in an hour");
+            }
+        }, creator, space);
+    }
+
     private static void insert(Change change, Found found, Lock lock) throws SQLException {
         Connection connection = change.connection();
         Caller caller = change.caller();
         int space = found.space();
         Sql.run(connection, DELETE_ENDED, space);
-        if (Sql.first(connection, IS_FULL, row -> true, lock.creator(), space).isPresent()) {
-            throw FORBIDDEN.because("too many files in this space are locked; close some of them");
-        }
+        requireRoom(connection, space, lock.creator());
         List<Lock> others = LockRows.around(connection, space, lock.path());
         Optional<Lock> conflict = others.stream().filter(lock::conflictsWith).findFirst();
         if (conflict.isPresent()) {

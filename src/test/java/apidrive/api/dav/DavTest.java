@@ -436,8 +436,10 @@ class DavTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"130, true, 403", "130, false, 200", "520, false, 403"})
-    void the_locks_of_an_account_and_of_a_space_are_limited_in_bytes(int count, boolean areOwn, int status) {
+    @CsvSource({"130, true, 403, you have locked too many", "130, false, 200, lockdiscovery",
+        "520, false, 403, all people together"})
+    void the_locks_of_an_account_and_of_a_space_are_limited_in_bytes(int count, boolean areOwn, int status,
+            String text) {
         lock(ada, file);
         node.database().update("""
                 INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, address, entries,
@@ -447,10 +449,11 @@ class DavTest {
                   FROM directory.lock, generate_series(1, ?) WHERE 'ada/' || path = ?""", areOwn, count, file);
         ada.write(file + "-next", "text");
 
-        int answered = send(ada, "LOCK", file + "-next", LOCK).status();
+        var answer = send(ada, "LOCK", file + "-next", LOCK);
 
         node.database().execute("DELETE FROM directory.lock WHERE address = 'filler'");
-        assertThat(answered).isEqualTo(status);
+        assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.text()).contains(text);
     }
 
     @Test
