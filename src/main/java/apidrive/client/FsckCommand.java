@@ -30,6 +30,9 @@ import picocli.CommandLine.Option;
 final class FsckCommand extends Subcommand {
     /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
     private static final List<String> PARTS = List.of("files", "inline", "objects", "pieces", "chunks", "slots");
+    /** What a part counts, where its name does not say so. */
+    private static final Map<String, String> COUNTED = Map.of("files", "chunks of files", "inline", "inline files",
+            "objects", "chunks of objects", "slots", "chunks in slots");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);  // enough to repair every item of a page
 
     @Mixin
@@ -68,7 +71,7 @@ final class FsckCommand extends Subcommand {
         while (after.isPresent()) {
             Document page = admin.fsck(new Document().with("Part", part).with("After", after.get())
                     .with("Repair", repairs), TIMEOUT);
-            checked.merge(part, count(page, "Checked"), Long::sum);
+            checked.merge(COUNTED.getOrDefault(part, part), count(page, "Checked"), Long::sum);
             unknown += count(page, "Unknown");
             for (Object finding : list(page, "Findings")) {
                 print((Document) finding, out);

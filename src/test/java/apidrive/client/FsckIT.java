@@ -235,7 +235,7 @@ class FsckIT {
 
     private static void assertNoFaults() {
         Cli.Run run = fsck();
-        assertThat(run.out()).as(run.err()).startsWith("checked: files ").contains("found: 0, repaired: 0");
+        assertThat(run.out()).as(run.err()).startsWith("checked: chunks of files ").contains("found: 0, repaired: 0");
         assertThat(run.code()).isZero();
     }
 
