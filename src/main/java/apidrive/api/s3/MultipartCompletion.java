@@ -20,6 +20,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.http.Answer;
+import apidrive.http.LongPartLists;
 
 /** Completes a multipart upload. A repeated request gets the first result, and writes nothing. */
 record MultipartCompletion(S3Storage storage, S3Call call) {
@@ -36,7 +37,11 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
     }
 
     private Multipart.Result complete(MultipartUploads uploads, List<ListedPart> listed) throws IOException {
-        Multiparts.WithParts stored = uploads.withParts(0, Multipart.MAX_PARTS);
+        Multiparts.WithParts stored = uploads.withParts(0, LongPartLists.MAX_SHORT + 1);
+        if (stored.parts().size() > LongPartLists.MAX_SHORT) {
+            LongPartLists.admit(Multipart.MAX_PARTS);
+            stored = uploads.withParts(0, Multipart.MAX_PARTS);
+        }
         Multipart.Result result;
         try {
             result = stored.upload().result().isPresent() ? stored.upload().result().get()

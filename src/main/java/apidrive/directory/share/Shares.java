@@ -94,7 +94,8 @@ public final class Shares {
             creator = ?::uuid OR creator IS NULL AND ? OR space = ANY (ARRAY(
                 SELECT space FROM directory.membership JOIN directory.space ON account = group_id
                  WHERE member = ?::uuid AND role <> 'viewer'
-                 UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid))""", Share.SELECT + "WHERE true");
+                 UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid))""",
+            Share.SELECT + "WHERE true");
     private static final String RECEIVED = SORTED.formatted(
             "subject = ANY (?) AND space = COALESCE((SELECT space FROM directory.space WHERE name = ?::text), space)",
             Share.SELECT + "WHERE top = '/' AND (ends_at IS NULL OR ends_at > now()) AND (may_see OR may_add)");

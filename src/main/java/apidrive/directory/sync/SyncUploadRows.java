@@ -40,6 +40,7 @@ final class SyncUploadRows {
             "SELECT FROM directory.multipart_upload WHERE space = ? AND upload = ? FOR UPDATE";
     private static final String NAMES =
             "SELECT part_name, number, size FROM directory.part WHERE space = ? AND upload = ?";
+    private static final String COUNT = "SELECT count(*) FROM directory.part WHERE space = ? AND upload = ?";
     /** The number of the part with a name, or else a free one. */
     private static final String NUMBER = """
             SELECT COALESCE(min(number) FILTER (WHERE part_name = ?), max(number) + 1, 1) FROM directory.part
@@ -55,6 +56,10 @@ final class SyncUploadRows {
     /** Returns the space of the newest upload with this id that has not expired. */
     static Optional<Integer> spaceOf(Connection connection, UUID id, Instant now) throws SQLException {
         return Sql.first(connection, SPACE, row -> row.getInt(1), id, now);
+    }
+
+    static int count(Connection connection, Multipart upload) throws SQLException {
+        return Sql.first(connection, COUNT, row -> row.getInt(1), upload.space(), upload.id()).orElseThrow();
     }
 
     /** Returns the parts in the order in which they are joined. */

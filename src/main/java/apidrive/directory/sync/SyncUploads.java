@@ -64,6 +64,11 @@ public record SyncUploads(Directory directory, Database database) {
                 .orElseThrow(Multipart::notFound);
     }
 
+    /** Returns how many parts have arrived, without reading them. */
+    public int countParts(Multipart upload) {
+        return database.autocommit(connection -> SyncUploadRows.count(connection, upload));
+    }
+
     /** Returns the parts in the order in which they are joined. */
     public List<NamedPart> list(Multipart upload) {
         return database.autocommit(connection -> SyncUploadRows.list(connection, upload));

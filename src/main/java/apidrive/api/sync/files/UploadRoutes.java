@@ -42,6 +42,7 @@ import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.FileUrl;
 import apidrive.http.KnownParameters;
+import apidrive.http.LongPartLists;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Route;
@@ -133,8 +134,8 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
     private Answer list(TreeRequest request, String name) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         Multipart upload = uploads.get(name, request.tree().caller());
-        List<NamedPart> parts =
-                Multistatus.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
+        LongPartLists.admit(uploads.countParts(upload));
+        List<NamedPart> parts = Multistatus.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
         String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
                 + FileUrl.encoded(name) + "/";
         return Multistatus.answer(request.http(), output -> {
@@ -157,7 +158,8 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
                 }
                 ofHeaders.require(current);
             };
-            responder.countDownload();  // the list of the parts can take 5 MB, and their bytes may be read
+            responder.countDownload();  // the bytes of the parts may be read
+            LongPartLists.admit(uploads.countParts(upload));
             Multiparts.WithParts sent = uploads.withParts(upload);
             file.drive().requireWritable(file.path(), sent.size(), condition);
             Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());
