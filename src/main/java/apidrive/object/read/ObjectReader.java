@@ -136,7 +136,7 @@ public final class ObjectReader {
     }
 
     /** Starts reading the range [{@code from}, {@code to}) of the joined parts. The caller must close the result. */
-    public RangeReader openRange(List<PartList.Part> parts, MovedObjects moved, long from, long to) {
+    public RangeReader openRange(Iterable<PartList.Part> parts, MovedObjects moved, long from, long to) {
         PartSequence sequence = new PartSequence(part -> decode(part.root(), part.encoding(), part.size(), moved),
                 parts, from, to);
         return new RangeReader(sequence::await, sequence::closePart, sequence::next);

@@ -1,7 +1,6 @@
 package apidrive.object.read;
 
 import java.util.Iterator;
-import java.util.List;
 import java.util.function.Function;
 
 import apidrive.object.PartList;
@@ -15,7 +14,8 @@ final class PartSequence {
     private long nextOffset;  // where the next part begins
     private RangeReader current;  // null while no part is open
 
-    PartSequence(Function<PartList.Part, StoredBytes.Ranges> opener, List<PartList.Part> parts, long from, long to) {
+    PartSequence(Function<PartList.Part, StoredBytes.Ranges> opener, Iterable<PartList.Part> parts, long from,
+            long to) {
         this.opener = opener;
         this.parts = parts.iterator();
         this.from = from;
