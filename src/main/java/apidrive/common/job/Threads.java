@@ -1,5 +1,7 @@
 package apidrive.common.job;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 
@@ -43,6 +45,12 @@ public final class Threads {
             }
         }
         return true;
+    }
+
+    /** Whether a thread is running Java code, or waiting only for a processor. False while it waits for a socket. */
+    public static boolean isComputing(Thread thread) {
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+        return info != null && info.getThreadState() == Thread.State.RUNNABLE && !info.isInNative();
     }
 
     /** Sleeps. Returns false if the thread was interrupted, and leaves its interrupt flag set. */

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Threads;
 import apidrive.common.net.HeaderMemory;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
@@ -43,7 +44,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
-    private static final Duration MAX_TURN = Duration.ofSeconds(2);  // a longer request waits for something
+    private static final Duration MAX_TURN = Duration.ofSeconds(2);  // unless the route is computing
     private static final int WAITING_ROUTE_BYTES = 1 << 20;  // the parsed request, and a page of a streamed list
     private static final Runnable NOTHING = () -> { };
 
@@ -166,7 +167,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     void checkTimeouts() {
-        if (hasRunLong()) {
+        if (!turnEnded.isDone() && waitsAfterLongTurn()) {
             endTurn();
         }
         overdue().ifPresent(this::cancel);
@@ -341,8 +342,8 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         }
     }
 
-    private synchronized boolean hasRunLong() {
-        return state == State.RUNNING && isInStateLongerThan(MAX_TURN);
+    private synchronized boolean waitsAfterLongTurn() {
+        return state == State.RUNNING && isInStateLongerThan(MAX_TURN) && !Threads.isComputing(routeThread);
     }
 
     private synchronized Optional<ProblemException> overdue() {

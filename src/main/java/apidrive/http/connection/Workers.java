@@ -26,7 +26,7 @@ import com.google.common.primitives.Ints;
  *
  * <p>A share of the threads does not protect the processors, because there are enough threads for slow transfers. So
  * a request also needs one of its client's few turns. A turn ends when the route ends or begins a long wait
- * ({@link Client#endTurn}), and after two seconds at the latest.
+ * ({@link Client#endTurn}). After two seconds, any wait may end it.
  *
  * <p>Only the memory of waiting requests is limited, not their number. A refused client connects again at once, which
  * costs more than letting it wait.
