@@ -142,7 +142,7 @@ public final class PageFilter extends HttpFilter {
     private static boolean isLinkPage(HttpServletRequest request) {
         String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail programs may add parameters
         return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
-                && !query.matches("(.*&)?(download|raw|info|zip|thumbnail|text)([=&].*)?");
+                && !query.matches("(?s)(.*&)?(download|raw|info|zip|thumbnail|text)([=&].*)?");
     }
 
     private static boolean isHome(HttpServletRequest request) {

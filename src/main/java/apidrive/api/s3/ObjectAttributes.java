@@ -18,6 +18,7 @@ import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Multipart;
 import apidrive.http.Answer;
 import apidrive.http.HttpDate;
+import com.google.common.base.Splitter;
 
 /** Answers GetObjectAttributes. */
 record ObjectAttributes(S3Storage storage, S3Call call) {
@@ -26,7 +27,7 @@ record ObjectAttributes(S3Storage storage, S3Call call) {
     private static final int MAX_PARTS = 1_000;
 
     Answer get() {
-        List<String> wanted = List.of(call.request().header(WANTED).orElse("").strip().split(" *, *"));
+        List<String> wanted = Splitter.on(',').trimResults().splitToList(call.request().header(WANTED).orElse(""));
         if (!NAMES.containsAll(wanted)) {
             throw MALFORMED.because(WANTED + " must list some of " + String.join(", ", NAMES));
         }

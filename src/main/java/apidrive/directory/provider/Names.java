@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import com.google.common.base.CharMatcher;
+
 /** Derives the names of accounts and groups from those that a provider has. */
 final class Names {
     private static final int MAX_LENGTH = 56;  // leaves room for a number
@@ -27,8 +29,9 @@ final class Names {
     }
 
     private static Optional<String> derive(String text) {
-        String name = Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT).replace("ß", "ss")
-                .replaceAll("\\p{M}", "").replaceAll("[^a-z0-9._]+", "-").replaceAll("^[._-]+|[._-]+$", "");
+        String plain = Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT).replace("ß", "ss")
+                .replaceAll("\\p{M}", "").replaceAll("[^a-z0-9._]+", "-");
+        String name = CharMatcher.anyOf("._-").trimFrom(plain);
         return Optional.of(name.substring(0, Math.min(name.length(), MAX_LENGTH))).filter(any -> !name.isEmpty());
     }
 }

@@ -23,6 +23,7 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
@@ -218,6 +219,17 @@ class ObjectsTest {
                 .containsExactly(first, 3L, "emyG8Q==");
         assertThat(found.objectParts()).isNull();
         assertThat(found.eTag()).isNull();
+    }
+
+    @Test
+    @Timeout(30)
+    void refuses_attributes_with_thousands_of_blanks_quickly() {
+        String name = "a" + " ".repeat(30_000) + "b";
+
+        for (int i = 0; i < 40; i++) {
+            assertThat(error(() -> s3.getObjectAttributes(r -> r.bucket(bucket).key("a")
+                    .objectAttributesWithStrings(name)))).startsWith("400");
+        }
     }
 
     @Test
