@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.store.Piece;
 import apidrive.directory.store.Pieces;
@@ -19,10 +22,15 @@ import org.slf4j.LoggerFactory;
 /** Reads pieces from their stores, and verifies them. Thread-safe. */
 public final class StripeReader {
     private static final Logger LOG = LoggerFactory.getLogger(StripeReader.class);
+    private static final long HEAP_PER_READ = 16 << 20;  // an answer of a cloud can take 5 MiB
+    private static final long HEAP_PER_REBUILD = 128 << 20;  // it keeps up to 16 pieces
+    private static final int MIN_PERMITS = 4;
 
     private final Pieces pieces;
     private final StoreConnector stores;
     private final InstantSource clock;
+    private final Bulkhead reads = bulkhead(HEAP_PER_READ, "too many downloads are waiting for stores");
+    private final Bulkhead rebuilds = bulkhead(HEAP_PER_REBUILD, "too many downloads need pieces that are missing");
 
     public StripeReader(Pieces pieces, StoreConnector stores, InstantSource clock) {
         this.pieces = pieces;
@@ -32,13 +40,19 @@ public final class StripeReader {
 
     /**
      * Returns the bytes of a piece: from its store, or else computed from other pieces. Pieces that are known to be
-     * damaged or unreachable are tried last. Throws STORE_UNAVAILABLE.
+     * damaged or unreachable are tried last. Throws STORE_UNAVAILABLE, and for a {@link Client} also BUSY.
      */
     byte[] read(Stripe stripe, int number) {
+        Optional<Piece> direct = Optional.of(stripe.pieces().get(number)).filter(Piece::isAvailable);
+        return direct.flatMap(piece -> limited(reads, () -> tryFetch(piece)))
+                .orElseGet(() -> limited(rebuilds, () -> readUntried(stripe, number, direct)));
+    }
+
+    private byte[] readUntried(Stripe stripe, int number, Optional<Piece> tried) {
         int needed = stripe.set().layout().data();
-        List<Piece> ordered = stripe.pieces().stream().sorted(Comparator
-                .comparing((Piece piece) -> !piece.isAvailable()).thenComparing(piece -> piece.number() != number))
-                .toList();
+        List<Piece> ordered = stripe.pieces().stream().filter(piece -> !tried.equals(Optional.of(piece)))
+                .sorted(Comparator.comparing((Piece piece) -> !piece.isAvailable())
+                        .thenComparing(piece -> piece.number() != number)).toList();
         Map<Integer, byte[]> found = new HashMap<>();
         for (Piece piece : ordered) {
             tryFetch(piece).ifPresent(bytes -> found.put(piece.number(), bytes));
@@ -79,6 +93,15 @@ public final class StripeReader {
             }
             return Optional.empty();
         }
+    }
+
+    /** Jobs and commands need no permit, because they have few threads. */
+    private static <T> T limited(Bulkhead bulkhead, Supplier<T> work) {
+        return Client.current().isPresent() ? bulkhead.run(work) : work.get();
+    }
+
+    private static Bulkhead bulkhead(long heapEach, String busyDetail) {
+        return new Bulkhead((int) Math.max(MIN_PERMITS, Runtime.getRuntime().maxMemory() / heapEach), busyDetail);
     }
 
     private static byte[] rebuild(Stripe stripe, int number, Map<Integer, byte[]> others) {

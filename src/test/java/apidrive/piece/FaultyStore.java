@@ -24,6 +24,7 @@ final class FaultyStore implements ByteStore {
     /** Lists far too many keys that it does not have. */
     volatile boolean inventsKeys;
     volatile Runnable afterPut = () -> { };
+    volatile Runnable afterGet = () -> { };
     private final ByteStore real;
 
     FaultyStore(UUID id, ByteStore real) {
@@ -63,7 +64,9 @@ final class FaultyStore implements ByteStore {
         if (hasBadSectors) {
             throw STORE_UNAVAILABLE.because("bad sector");
         }
-        return reach().get(key);
+        Optional<byte[]> bytes = reach().get(key);
+        afterGet.run();
+        return bytes;
     }
 
     @Override

@@ -13,8 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 import apidrive.cluster.release.DeletionPause;
+import apidrive.common.batch.Client;
+import apidrive.common.batch.FixedClient;
+import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -22,8 +27,11 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.PieceDeletions;
 import apidrive.directory.store.StoragePolicy;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Moving, reading, repairing and deleting pieces, with time as an argument. */
 class PieceJobsIT {
@@ -67,6 +75,29 @@ class PieceJobsIT {
 
         assertFails(STORE_UNAVAILABLE, () -> space.read(file));
         assertThat(space.report().unreadable()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 16", "true, 128"})
+    void few_downloads_at_a_time_wait_in_stores_that_stall(boolean isPieceMissing, int mebibytesEach) {
+        FileVersion file = moved(6, FOUR_PLUS_TWO, SMALL);
+        space.storeOfFirstPiece().isOff = isPieceMissing;
+        int permits = (int) Math.max(4, Runtime.getRuntime().maxMemory() / MIB / mebibytesEach);
+        FixedClient eve = new FixedClient("eve", "");
+        Semaphore stall = new Semaphore(0);
+        space.stores.forEach(store -> store.afterGet =
+                () -> Client.current().filter(eve::equals).ifPresent(client -> stall.acquireUninterruptibly()));
+
+        CompletableFuture<List<Integer>> downloads = CompletableFuture.supplyAsync(() ->
+                TestClient.concurrently(permits + 1, number -> eve.serve(() -> space.read(file).length)));
+        boolean areAllTaken = Threads.await(Duration.ofSeconds(2), Duration.ofMillis(50),
+                () -> stall.getQueueLength() >= permits);
+        byte[] ofAnother = new FixedClient("ada", "").serve(() -> space.read(file));
+        stall.release(1_000_000);
+
+        assertThat(downloads.join()).containsOnly(SMALL.length);
+        assertThat(ofAnother).isEqualTo(SMALL);
+        assertThat(areAllTaken).isFalse();
     }
 
     @Test

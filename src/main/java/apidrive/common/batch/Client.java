@@ -2,6 +2,7 @@ package apidrive.common.batch;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import apidrive.common.problem.ProblemException;
 
@@ -14,6 +15,20 @@ public interface Client {
 
     static Optional<Client> current() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Returns {@code work} for a thread of a pool, where it counts against the client of this thread. */
+    static <T> Supplier<T> forCurrent(Supplier<T> work) {
+        Client client = CURRENT.get();
+        return () -> {
+            Client before = CURRENT.get();
+            CURRENT.set(client);
+            try {
+                return work.get();
+            } finally {
+                CURRENT.set(before);
+            }
+        };
     }
 
     /** Frees the rest of this thread's request from the shares of a client. A peer acts for many clients. */

@@ -32,6 +32,7 @@ final class S3Store implements ByteStore {
     static final String SECRET_KEY = "SecretKey";
 
     private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
+    private static final int MAX_ERROR_BYTES = 64 << 10;  // parsed, it can take 20 times as much
     private static final Set<String> FULL =
             Set.of("QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded");
     private static final Map<String, String> ERRORS = Map.of(
@@ -144,6 +145,7 @@ final class S3Store implements ByteStore {
     }
 
     private static String errorCode(CloudReply reply) {
-        return Xml.parse(reply.body(), "Error").flatMap(error -> error.text("Code")).orElse("");
+        return reply.body().length > MAX_ERROR_BYTES ? ""
+                : Xml.parse(reply.body(), "Error").flatMap(error -> error.text("Code")).orElse("");
     }
 }

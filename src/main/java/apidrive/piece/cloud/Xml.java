@@ -4,10 +4,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
 
 import org.xml.sax.Attributes;
@@ -20,15 +23,21 @@ import org.xml.sax.helpers.DefaultHandler;
  */
 record Xml(Map<String, List<String>> textsByName) {
     private static final int MAX_ELEMENTS = 250_000;  // a WebDAV listing has up to ten for each piece
+    private static final int MAX_NAMES = 1_000;  // different ones, which the parser keeps
+    private static final int MAX_ATTRIBUTES = 32;
+    private static final int MAX_DEPTH = 32;
 
     /** Returns empty unless the body is XML whose root has this name. */
     static Optional<Xml> parse(byte[] body, String root) {
         try {
-            SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
+            SAXParserFactory factory = SAXParserFactory.newDefaultInstance();  // namespaces count as attributes
             // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             TextCollector collector = new TextCollector(root);
-            factory.newSAXParser().parse(new ByteArrayInputStream(body), collector);
+            SAXParser parser = factory.newSAXParser();
+            parser.setProperty("jdk.xml.elementAttributeLimit", MAX_ATTRIBUTES);
+            parser.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
+            parser.parse(new ByteArrayInputStream(body), collector);
             return Optional.of(new Xml(collector.texts));
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("Java's XML library lacks a feature", e);
@@ -51,6 +60,7 @@ record Xml(Map<String, List<String>> textsByName) {
         private final String root;
         private final Map<String, List<String>> texts = new HashMap<>();
         private final StringBuilder text = new StringBuilder();
+        private final Set<String> names = new HashSet<>();
         private int elements;
 
         TextCollector(String root) {
@@ -61,10 +71,19 @@ record Xml(Map<String, List<String>> textsByName) {
         public void startElement(String namespace, String name, String qualified, Attributes attributes)
                 throws SAXException {
             elements++;
-            if (elements == 1 && !name.equals(root) || elements > MAX_ELEMENTS) {
+            if (elements == 1 && !withoutPrefix(qualified).equals(root) || elements > MAX_ELEMENTS) {
                 throw new SAXException("another root, or too many elements");
             }
+            countName(qualified);
+            for (int i = 0; i < attributes.getLength(); i++) {
+                countName(attributes.getQName(i));
+            }
             text.setLength(0);
+        }
+
+        @Override
+        public void processingInstruction(String target, String data) throws SAXException {
+            countName(target);
         }
 
         @Override
@@ -76,9 +95,19 @@ record Xml(Map<String, List<String>> textsByName) {
         public void endElement(String namespace, String name, String qualified) {
             String value = text.toString().strip();
             if (!value.isEmpty()) {
-                texts.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
+                texts.computeIfAbsent(withoutPrefix(qualified), any -> new ArrayList<>()).add(value);
             }
             text.setLength(0);
+        }
+
+        private void countName(String name) throws SAXException {
+            if (names.add(name) && names.size() > MAX_NAMES) {
+                throw new SAXException("too many different names");
+            }
+        }
+
+        private static String withoutPrefix(String name) {
+            return name.substring(name.indexOf(':') + 1);
         }
     }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerAddress;
@@ -131,6 +133,24 @@ class CloudHttpIT {
     void refuses_a_listing_that_is_incomplete_endless_or_has_entities(String xml) {
         try (TestServer server = new TestServer(call -> call.answer(200, "application/xml", xml.getBytes(UTF_8)))) {
             assertUnavailable(() -> bucket(server).list(page -> { }), "");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<name%d/>", "<a name%d=''/>", "<a xmlns:name%d='b'/>", "<?name%d?>"})
+    void refuses_a_listing_with_thousands_of_different_names(String markup) {
+        String xml = IntStream.range(0, 2_000).mapToObj(markup::formatted)
+                .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
+        try (TestServer server = new TestServer(call -> call.answer(200, "application/xml", xml.getBytes(UTF_8)))) {
+            assertUnavailable(() -> bucket(server).list(page -> { }), "");
+        }
+    }
+
+    @Test
+    void does_not_parse_a_huge_error() {
+        String xml = "<Error><Code>NoSuchKey</Code>" + "<a>b</a>".repeat(10_000) + "</Error>";
+        try (TestServer server = new TestServer(call -> call.answer(404, "application/xml", xml.getBytes(UTF_8)))) {
+            assertUnavailable(() -> bucket(server).get(UUID.randomUUID()), "");
         }
     }
 
