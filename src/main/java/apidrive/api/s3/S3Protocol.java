@@ -152,8 +152,13 @@ public final class S3Protocol implements Protocol {
         BucketResolver resolver = new BucketResolver(storage, request, caller, sender -> drives.of(sender, http));
         BucketResolver.Target target = resolver.target(operation);
         String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
-        LargeBodies.Use<Answer> run = document -> Operations.run(operation, storage,
-                new S3Call(request, document, target.drive(), target.space(), url, slow, resolver));
+        LargeBodies.Use<Answer> run = document -> {
+            // A guest may have held back its body until its permission has ended.
+            BucketResolver.Target current =
+                    target.drive().caller().isGuest() && mayHaveBody(http) ? resolver.target(operation) : target;
+            return Operations.run(operation, storage,
+                    new S3Call(request, document, current.drive(), current.space(), url, slow, resolver));
+        };
         try {
             // Any other body is read first, because its digests are checked at its end.
             boolean isStreamed = operation.isUpload() && request.body().length().orElse(-1) != 0;
@@ -161,5 +166,11 @@ public final class S3Protocol implements Protocol {
         } catch (ProblemException e) {
             throw target.drive().caller().limit().explain(e);
         }
+    }
+
+    /** HTTP/2 needs no header to announce a body. */
+    private static boolean mayHaveBody(HttpServletRequest http) {
+        return http.getContentLengthLong() > 0 || http.getHeader("Transfer-Encoding") != null
+                || !http.getProtocol().startsWith("HTTP/1");
     }
 }

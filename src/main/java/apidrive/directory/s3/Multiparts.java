@@ -115,6 +115,10 @@ public final class Multiparts {
     public Multipart.Part putPart(Multipart upload, Caller caller, int number, VersionDraft bytes,
             Map<String, String> checksum) {
         return directory.change(Action.UPLOAD, upload.key().path(), caller, change -> {
+            if (caller.isGuest()) {  // it was admitted before it sent the bytes
+                PathLookup.Found found = PathLookup.find(change.connection(), upload.key().path(), caller);
+                Bucket.require(change.connection(), found, found.rightToWrite());
+            }
             Multipart.Part part = Multipart.Part.of(number, bytes, checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
             return part;

@@ -3,10 +3,15 @@ package apidrive.api.s3;
 import static apidrive.directory.access.AccessControls.ENFORCED;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.tokenOf;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,6 +19,7 @@ import java.util.stream.Stream;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.common.xml.XmlElement;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -21,6 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
@@ -284,6 +292,27 @@ class PublicBucketsTest {
         assertRefused("NoSuchBucketPolicy", () -> owner.getBucketPolicy(get -> get.bucket(bucket)));
         assertThat(owner.getBucketAcl(get -> get.bucket(bucket)).grants()).hasSize(1);
         assertThat(owner.getObjectAcl(get -> get.bucket(bucket).key("secret")).grants()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, &partNumber=1", "GET, ''", "DELETE, ''"})
+    void a_guest_that_holds_back_a_body_loses_its_upload_with_the_policy(String method, String query)
+            throws IOException {
+        allow("*", "s3:PutObject s3:ListMultipartUploadParts s3:AbortMultipartUpload", "/*");
+        String id = XmlElement.parse(anonymous.post("big?uploads").is(200).bytes(), "InitiateMultipartUploadResult")
+                .text("UploadId").orElseThrow();
+        try (Socket socket = new Socket("127.0.0.1", node.uri("").getPort())) {
+            BufferedReader answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+            socket.getOutputStream().write((method + " /s3/" + bucket + "/big?uploadId=" + id + query + " HTTP/1.1\r\n"
+                    + "Host: localhost\r\nContent-Length: 1\r\nExpect: 100-continue\r\n\r\n").getBytes(US_ASCII));
+            assertThat(answer.readLine()).startsWith("HTTP/1.1 100");
+
+            owner.deleteBucketPolicy(delete -> delete.bucket(bucket));
+            socket.getOutputStream().write('x');
+
+            assertThat(answer.lines().filter(line -> line.startsWith("HTTP/")).findFirst().orElseThrow())
+                    .matches("HTTP/1.1 40[34].*");
+        }
     }
 
     @Test
