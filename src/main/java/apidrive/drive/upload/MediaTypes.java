@@ -1,5 +1,6 @@
 package apidrive.drive.upload;
 
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,6 +16,7 @@ public final class MediaTypes {
     private static final Tika TIKA = new Tika(MimeTypes.getDefaultMimeTypes(), EmptyParser.INSTANCE);
     private static final Pattern EXTENSIONS = Pattern.compile("\\.[\\w.+-]++$");
     private static final int MAX_SEARCHED = 255;  // characters at the end of a name; the search takes quadratic time
+    private static final int MAX_EXAMINED = 1_024;  // bytes; Tika parses the DTD of XML, in quadratic time and memory
 
     static {
         try {
@@ -36,7 +38,7 @@ public final class MediaTypes {
 
     /** Returns the type of a file's first bytes; never one that can run scripts in a browser. */
     public static String ofBytes(byte[] head) {
-        String type = TIKA.detect(head).split(";")[0];
+        String type = TIKA.detect(Arrays.copyOf(head, Math.min(head.length, MAX_EXAMINED))).split(";")[0];
         return type.endsWith("html") || type.endsWith("xml") ? "text/plain" : type;
     }
 

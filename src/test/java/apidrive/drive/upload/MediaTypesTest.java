@@ -1,11 +1,15 @@
 package apidrive.drive.upload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
 
 import apidrive.common.tree.Label;
 import org.apache.tika.utils.XMLReaderUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class MediaTypesTest {
     @Test
@@ -14,6 +18,18 @@ class MediaTypesTest {
 
         assertThat(MediaTypes.ofName(dots + "!")).isEqualTo(Label.OCTETS);
         assertThat(MediaTypes.ofName(dots + "a.png")).isEqualTo("image/png");
+    }
+
+    @Test
+    @Timeout(30)
+    void takes_little_time_for_a_large_dtd() {
+        String attributes = IntStream.range(0, 5_000).mapToObj(number -> " a" + number + " ID ''").collect(joining());
+        byte[] xml = ("<?xml version='1.0'?><!DOCTYPE a [<!ENTITY % p \"<!ATTLIST a" + attributes + ">\">"
+                + "%p;".repeat(19) + "]><a/>").getBytes(UTF_8);
+
+        for (int i = 0; i < 30; i++) {
+            assertThat(MediaTypes.ofBytes(xml)).isEqualTo("text/plain");
+        }
     }
 
     @Test
