@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
@@ -33,6 +34,8 @@ final class TlsConnection extends SslConnection {
     private static final int HEAP_PER_HANDSHAKE_BYTE = 32;
     /** Only this much is freed after a handshake, because the session keeps lists from a larger hello. */
     private static final int USUAL_HANDSHAKE_HEAP = 2_048 * HEAP_PER_HANDSHAKE_BYTE;
+    /** Clients name about 20. A session keeps the list, also for a connection that resumes it with a small hello. */
+    private static final int MAX_SIGNATURE_ALGORITHMS = 128;
     /**
      * Jetty reads on, outside all queues, while records arrive that have no data, such as key updates (RFC 8446
      * §4.6.3). A handshake has about five of them. A long transfer earns more.
@@ -58,7 +61,12 @@ final class TlsConnection extends SslConnection {
         this.address = CountedConnection.addressOf(socket);
         addHandshakeListener(new SslHandshakeListener() {
             @Override
-            public void handshakeSucceeded(Event event) {
+            public void handshakeSucceeded(Event event) throws SSLException {
+                ExtendedSSLSession session = (ExtendedSSLSession) engine.getSession();
+                if (session.getPeerSupportedSignatureAlgorithms().length > MAX_SIGNATURE_ALGORITHMS) {
+                    session.invalidate();
+                    throw refuse("too many signature algorithms");
+                }
                 isEstablished = true;
                 countHandshakeHeap(-Math.min(handshakeHeap.get(), USUAL_HANDSHAKE_HEAP));
                 leaveQueue();  // this thread may go on with the first request

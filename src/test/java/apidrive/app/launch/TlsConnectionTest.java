@@ -10,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,8 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsConnectionTest {
     private static final String HOST = "127.0.0.1";
@@ -186,6 +189,33 @@ class TlsConnectionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, 10, true", "TLSv1.2, 500, false", "TLSv1.3, 500, false"})
+    void refuses_a_session_with_hundreds_of_signature_algorithms(String version, int count, boolean isAnswered)
+            throws Exception {
+        Process client = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Djdk.tls.client.SignatureSchemes=" + "ecdsa_secp256r1_sha256,".repeat(count),
+                "-cp", System.getProperty("java.class.path"), ClientProcess.class.getName(), version,
+                Integer.toString(connector.getLocalPort())).redirectErrorStream(true).start();
+
+        String output = new String(client.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(output.contains(" 404 ")).as(output).isEqualTo(isAnswered);
+    }
+
+    /** Prints the answer for a TLS version and a port. Java 17 sets signature algorithms only for a whole process. */
+    static final class ClientProcess {
+        public static void main(String[] arguments) throws Exception {
+            System.out.println(answer(connect(arguments[0], Integer.parseInt(arguments[1]))));
+        }
+    }
+
+    private static SSLSocket connect(String version, int port) throws Exception {
+        SSLContext context = SSLContext.getInstance(version);
+        context.init(null, SslContextFactory.TRUST_ALL_CERTS, null);
+        return (SSLSocket) context.getSocketFactory().createSocket(HOST, port);
+    }
+
     private Socket unfinished() throws IOException {
         Socket socket = new Socket(HOST, connector.getLocalPort(), InetAddress.getByName("127.0.0.2"), 0);
         socket.getOutputStream().write(START_OF_HELLO);
@@ -193,9 +223,7 @@ class TlsConnectionTest {
     }
 
     private SSLSocket handshake(String version, String... applicationProtocols) throws Exception {
-        SSLContext context = SSLContext.getInstance(version);
-        context.init(null, SslContextFactory.TRUST_ALL_CERTS, null);
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, connector.getLocalPort());
+        SSLSocket socket = connect(version, connector.getLocalPort());
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(applicationProtocols);
         socket.setSSLParameters(parameters);
