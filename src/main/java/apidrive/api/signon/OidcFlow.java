@@ -4,6 +4,9 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
+import java.time.Instant;
+import java.util.Optional;
+
 import apidrive.common.wire.Document;
 import apidrive.directory.provider.Provider;
 import apidrive.directory.provider.ProviderKind;
@@ -29,6 +32,7 @@ import jakarta.ws.rs.core.Response;
  */
 public record OidcFlow(Authenticator authenticator, Providers providers, OidcHttp http, JwtSigner signer) {
     private static final String COOKIE = "apidrive_sign_on";
+    private static final String BEGAN_AT = "began";
     private static final int MAX_CODE = 8_192;  // characters; those of Entra ID have about 1,500
 
     /** Returns the provider. Throws NOT_FOUND if it is not set up, or is suspended. */
@@ -41,15 +45,16 @@ public record OidcFlow(Authenticator authenticator, Providers providers, OidcHtt
     Response begin(String redirectUri, HttpServletRequest request) {
         OidcClient client = OidcClient.discover(http, provider());
         Attempt attempt = client.begin(redirectUri);
+        Document claims = attempt.claims().with(BEGAN_AT, providers.now().toString());
         return Response.ok(new Document().with("Url", client.signInPage(attempt).toString()))
-                .header(HttpHeaders.SET_COOKIE, cookie(request, signer.sign(attempt.claims()).text())).build();
+                .header(HttpHeaders.SET_COOKIE, cookie(request, signer.sign(claims).text())).build();
     }
 
     /** Returns the claims for the provider's answer. Throws MALFORMED, FORBIDDEN, PROVIDER_FAILED and BUSY. */
     Claims complete(Provider provider, Document body, HttpServletRequest request) {
         Fields answer = new Fields(body).only("State", "Code", "Issuer", "Error", "ErrorDescription");
         String state = answer.required("State");
-        Attempt attempt = AuthHeaders.cookie(request, COOKIE).flatMap(signer::verify).map(Attempt::of)
+        Attempt attempt = cookieClaims(request).map(Attempt::of)
                 .filter(own -> Secret.areEqual(own.state(), state) && own.issuer().equals(provider.issuer()))
                 .orElseThrow(() -> FORBIDDEN.because("this sign-in began in another browser or tab, or more than "
                         + JwtSigner.LIFETIME.toMinutes() + " minutes ago; try again"));
@@ -65,8 +70,18 @@ public record OidcFlow(Authenticator authenticator, Providers providers, OidcHtt
         return OidcClient.discover(http, provider).complete(attempt, code);
     }
 
+    /** Returns when the browser's attempt began; the epoch if that is unknown. */
+    Instant beganAt(HttpServletRequest request) {
+        return cookieClaims(request).flatMap(claims -> claims.text(BEGAN_AT)).map(Instant::parse)
+                .orElse(Instant.EPOCH);
+    }
+
     /** Returns a Set-Cookie header for the attempt; an empty value ends it. */
     String cookie(HttpServletRequest request, String value) {
         return authenticator.cookie(request, COOKIE, value, "/api/");
+    }
+
+    private Optional<Document> cookieClaims(HttpServletRequest request) {
+        return AuthHeaders.cookie(request, COOKIE).flatMap(signer::verify);
     }
 }

@@ -69,7 +69,7 @@ public final class SignOnResource {
         Person person = flow.complete(provider, body, request).person();
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
         Account account = accounts.admit(provider, person, device.client());
-        Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device);
+        Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device, flow.beganAt(request));
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
                 .header(HttpHeaders.SET_COOKIE, flow.cookie(request, "")).build();

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
@@ -35,6 +36,7 @@ public final class ProviderAccounts {
     private static final String IS_LINKED = """
             SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
              WHERE kind = ? AND account = ? AND NOT is_suspended FOR NO KEY UPDATE OF provider""";
+    private static final String IS_RESET_SINCE = "SELECT FROM directory.account WHERE account = ? AND reset_at > ?";
 
     private final Database database;
 
@@ -89,12 +91,18 @@ public final class ProviderAccounts {
 
     /**
      * Opens a session for an account that {@link #admit} has just returned. Throws FORBIDDEN if the provider was
-     * suspended or the account was unlinked or disabled meanwhile.
+     * suspended or the account was unlinked or disabled meanwhile, or if it was reset after {@code beganAt}.
+     *
+     * @param beganAt {@link Providers#now} when the browser left for the provider; a thief can hold back its answer
      */
-    public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device) {
+    public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device, Instant beganAt) {
         return database.inTransaction(connection -> {
             if (Sql.first(connection, IS_LINKED, row -> true, kind.text(), account.id()).isEmpty()) {
                 throw FORBIDDEN.because("single sign-on has just been changed or turned off");
+            }
+            ExternalSignIn.lock(connection, account.name());
+            if (Sql.first(connection, IS_RESET_SINCE, row -> true, account.id(), beganAt).isPresent()) {
+                throw FORBIDDEN.because("this account was reset after the sign-in began; sign in again");
             }
             return ExternalSignIn.openByProvider(connection, account, kind.text(), device);
         });

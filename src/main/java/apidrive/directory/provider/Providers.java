@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -49,6 +51,11 @@ public final class Providers {
     /** Returns the settings, also if a reset has suspended them. */
     public Optional<Provider> find(ProviderKind kind) {
         return database.first(FIND, this::provider, kind.text());
+    }
+
+    /** Returns the time of the directory's database, which also dates the resets of accounts. */
+    public Instant now() {
+        return database.first("SELECT now()", row -> Instants.instant(row, 1)).orElseThrow();
     }
 
     /** Returns the provider if people can sign in through it. */

@@ -339,6 +339,17 @@ class OidcIT {
     }
 
     @Test
+    void a_code_from_before_a_reset_opens_no_session() {
+        provider.put("robbed", "robbed");
+        Trip thief = trip("robbed");
+
+        signIn("robbed").json("POST", SIGN_ON + "/reset").is(204);
+
+        assertThat(thief.complete().is(403).text()).contains("was reset");
+        trip("robbed").complete().is(204);
+    }
+
+    @Test
     void a_program_gets_a_session_that_ends_with_the_link() {
         provider.put("10", "ida");
         TestClient program = allowedProgram(signIn("10"));

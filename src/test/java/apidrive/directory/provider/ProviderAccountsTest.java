@@ -87,7 +87,7 @@ class ProviderAccountsTest {
         Account ada = admit("1", "ada");
         FactorRequirement.EVERYBODY.save(runner, root);
 
-        Sessions.Opened session = people.open(OIDC, ada, BROWSER);
+        Sessions.Opened session = openSession(ada);
 
         assertThat(new Sessions(runner).authenticate(session.secret().text())).isPresent();
         assertThatThrownBy(() -> localAdministrator("ben", OPERATOR)).matches(SECOND_FACTOR::matches);
@@ -179,7 +179,7 @@ class ProviderAccountsTest {
 
     @Test
     void the_last_administrator_stays_and_cannot_remove_their_only_way_in() {
-        Audit.Actor ada = actor(people.open(OIDC, admit("1", "ada", "admins"), BROWSER));
+        Audit.Actor ada = actor(openSession(admit("1", "ada", "admins")));
         accounts.delete("root", ada);
 
         assertThat(admit("1", "ada").isAdministrator()).isTrue();
@@ -195,7 +195,7 @@ class ProviderAccountsTest {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         providers.save(PROVIDER, localAdministrator("helper", victim));
         accounts.delete("helper", victim);
-        Sessions.Opened intruder = people.open(OIDC, admit("1", "mallory", "admins"), BROWSER);
+        Sessions.Opened intruder = openSession(admit("1", "mallory", "admins"));
 
         passwords.links().create("victim", true, owner);
 
@@ -212,7 +212,7 @@ class ProviderAccountsTest {
 
     @Test
     void the_provider_goes_on_when_its_administrator_leaves() {
-        Audit.Actor ada = actor(people.open(OIDC, admit("1", "ada", "admins"), BROWSER));
+        Audit.Actor ada = actor(openSession(admit("1", "ada", "admins")));
 
         accounts.delete("root", ada);
 
@@ -287,7 +287,7 @@ class ProviderAccountsTest {
 
     @Test
     void the_session_from_a_reset_is_not_recent_and_lasts_no_longer() {
-        Identity first = people.open(OIDC, admit("1", "ada"), BROWSER).identity();
+        Identity first = openSession(admit("1", "ada")).identity();
         database.execute("UPDATE directory.session SET ends_at = now() + '1 hour' WHERE name = 'ada'");
         ProviderReset resets = new ProviderReset(runner);
 
@@ -306,7 +306,7 @@ class ProviderAccountsTest {
         links.add(LDAP, person("7", "ada"));
         links.link(LDAP, "7", Optional.of("ada"), root);
 
-        new ProviderReset(runner).endEverything(people.open(OIDC, ada, BROWSER).identity(), BROWSER);
+        new ProviderReset(runner).endEverything(openSession(ada).identity(), BROWSER);
 
         assertThat(links.of(ada.id())).hasSize(2);
     }
@@ -496,7 +496,8 @@ class ProviderAccountsTest {
     }
 
     private Sessions.Opened signIn(Provider provider, String name, String... groups) {
-        return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER);
+        return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER,
+                providers.now());
     }
 
     private String token(Sessions.Opened session) {
@@ -547,5 +548,9 @@ class ProviderAccountsTest {
     private static Provider provider(String issuer, Optional<String> required) {
         return new Provider(OIDC, "Example", issuer, new Document(), Optional.of("hush"),
                 new GroupRules(required, Optional.of("admins"), true, ""));
+    }
+
+    private Sessions.Opened openSession(Account account) {
+        return people.open(OIDC, account, BROWSER, providers.now());
     }
 }
