@@ -2,6 +2,7 @@ package apidrive.common.xml;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static javax.xml.stream.XMLStreamConstants.END_ELEMENT;
+import static javax.xml.stream.XMLStreamConstants.PROCESSING_INSTRUCTION;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
 import java.io.StringReader;
@@ -40,6 +41,7 @@ public final class XmlElement {
     private static final int MAX_DEPTH = 16;
     /** An answer can repeat the texts of a request, so they count with the length that they have when written. */
     private static final int MAX_TEXT_LENGTH = 3 << 20;
+    private static final int MAX_ONE_TEXT = 16 << 10;  // characters, so that callers may split it; a key has 1,024
     private static final CharMatcher ESCAPED = CharMatcher.anyOf("&<>\r");
     private static final int ESCAPE_LENGTH = 4;  // the most that escaping adds to a character
 
@@ -206,7 +208,9 @@ public final class XmlElement {
         StringBuilder text = new StringBuilder();
         int count = 0;
         int textLength = 0;
-        for (xml.nextTag(); xml.hasNext(); xml.next()) {
+        NameCount names = new NameCount();
+        for (; xml.hasNext(); xml.next()) {
+            countNames(xml, names);
             if (xml.getEventType() == START_ELEMENT) {
                 if (++count > MAX_ELEMENTS) {
                     throw new MalformedXml("A document has at most " + MAX_ELEMENTS + " elements.");
@@ -217,7 +221,7 @@ public final class XmlElement {
                 text.setLength(0);
             } else if (xml.getEventType() == END_ELEMENT) {
                 XmlElement closed = open.pop();
-                closed.text = closed.children.isEmpty() ? text.toString() : "";
+                closed.text = closed.children.isEmpty() ? requireShort(closed.name, text) : "";
             } else if (xml.isCharacters()) {
                 String more = xml.getText();
                 textLength += more.length() + ESCAPE_LENGTH * ESCAPED.countIn(more);
@@ -228,5 +232,23 @@ public final class XmlElement {
             }
         }
         return document.children.get(0);
+    }
+
+    private static void countNames(XMLStreamReader xml, NameCount names) {
+        if (xml.getEventType() == PROCESSING_INSTRUCTION) {
+            names.add(xml.getPITarget());
+        } else if (xml.getEventType() == START_ELEMENT) {
+            names.add(xml.getLocalName());
+            for (int i = 0; i < xml.getAttributeCount(); i++) {
+                names.add(xml.getAttributePrefix(i) + ":" + xml.getAttributeLocalName(i));
+            }
+        }
+    }
+
+    private static String requireShort(String name, StringBuilder text) {
+        if (text.length() > MAX_ONE_TEXT) {
+            throw new MalformedXml("The text of " + name + " is too long.");
+        }
+        return text.toString();
     }
 }

@@ -27,6 +27,7 @@ import apidrive.directory.secret.CommonPasswords;
  */
 public final class Passwords {
     private static final int MIN_LENGTH = 10;
+    private static final int MAX_KNOWN_WORDS = 40;  // the names of a new account may not be valid
 
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers)
@@ -235,7 +236,7 @@ public final class Passwords {
         if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
             throw MALFORMED.because("a password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
         }
-        List<String> known = List.of(("apidrive " + String.join(" ", names)).split(" "));
+        List<String> known = List.of(("apidrive " + String.join(" ", names)).split(" ", MAX_KNOWN_WORDS));
         if (CommonPasswords.includes(PasswordCheck.normalize(password), known)) {
             throw MALFORMED.because("this password is too common, or too easy to guess; try several unrelated words");
         }

@@ -4,15 +4,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
 
+import apidrive.common.xml.MalformedXml;
+import apidrive.common.xml.NameCount;
 import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -23,7 +23,6 @@ import org.xml.sax.helpers.DefaultHandler;
  */
 record Xml(Map<String, List<String>> textsByName) {
     private static final int MAX_ELEMENTS = 250_000;  // a WebDAV listing has up to ten for each piece
-    private static final int MAX_NAMES = 1_000;  // different ones, which the parser keeps
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_DEPTH = 32;
 
@@ -41,7 +40,7 @@ record Xml(Map<String, List<String>> textsByName) {
             return Optional.of(new Xml(collector.texts));
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("Java's XML library lacks a feature", e);
-        } catch (SAXException | IOException e) {
+        } catch (SAXException | IOException | MalformedXml e) {
             return Optional.empty();
         }
     }
@@ -60,7 +59,7 @@ record Xml(Map<String, List<String>> textsByName) {
         private final String root;
         private final Map<String, List<String>> texts = new HashMap<>();
         private final StringBuilder text = new StringBuilder();
-        private final Set<String> names = new HashSet<>();
+        private final NameCount names = new NameCount();
         private int elements;
 
         TextCollector(String root) {
@@ -74,16 +73,16 @@ record Xml(Map<String, List<String>> textsByName) {
             if (elements == 1 && !withoutPrefix(qualified).equals(root) || elements > MAX_ELEMENTS) {
                 throw new SAXException("another root, or too many elements");
             }
-            countName(qualified);
+            names.add(qualified);
             for (int i = 0; i < attributes.getLength(); i++) {
-                countName(attributes.getQName(i));
+                names.add(attributes.getQName(i));
             }
             text.setLength(0);
         }
 
         @Override
-        public void processingInstruction(String target, String data) throws SAXException {
-            countName(target);
+        public void processingInstruction(String target, String data) {
+            names.add(target);
         }
 
         @Override
@@ -98,12 +97,6 @@ record Xml(Map<String, List<String>> textsByName) {
                 texts.computeIfAbsent(withoutPrefix(qualified), any -> new ArrayList<>()).add(value);
             }
             text.setLength(0);
-        }
-
-        private void countName(String name) throws SAXException {
-            if (names.add(name) && names.size() > MAX_NAMES) {
-                throw new SAXException("too many different names");
-            }
         }
 
         private static String withoutPrefix(String name) {

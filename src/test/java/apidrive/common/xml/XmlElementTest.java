@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class XmlElementTest {
     @Test
@@ -40,6 +42,15 @@ class XmlElementTest {
                 .allSatisfy(xml -> assertThatThrownBy(() -> parse(xml)).isInstanceOf(MalformedXml.class));
         assertThatThrownBy(() -> XmlElement.parse("<a>ä</a>".getBytes(ISO_8859_1), "a"))
                 .isInstanceOf(MalformedXml.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<name%d/>", "<b name%d=''/>", "<?name%d?>", "one long text, %d, "})
+    void refuses_thousands_of_different_names_and_a_long_text(String piece) {
+        String xml = IntStream.range(0, 2_000).mapToObj(piece::formatted).collect(Collectors.joining());
+
+        assertThatThrownBy(() -> parse("<a>" + xml + "</a>")).isInstanceOf(MalformedXml.class);
+        assertThatThrownBy(() -> parse(xml + "<a/>")).isInstanceOf(MalformedXml.class);
     }
 
     @Test
