@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.ChunkId;
 import apidrive.directory.FileVersion;
@@ -30,6 +31,7 @@ import apidrive.object.read.StoredBytes;
 /** Moves objects to stores: from the chunks of the network, or from other stores. Thread-safe. */
 public final class PieceMover {
     private static final Duration RETRY = Duration.ofSeconds(30);
+    private static final long HEAP_PER_MOVE = 128 << 20;  // it keeps a whole stripe until the slowest store answers
 
     private final PieceTables tables;
     private final ObjectReader objectReader;
@@ -37,6 +39,7 @@ public final class PieceMover {
     private final StripeReader stripeReader;
     private final StripeWriter writer;
     private final InstantSource clock;
+    private final Bulkhead moves = Bulkhead.ofHeap(HEAP_PER_MOVE, "too many uploads are waiting for stores");
 
     public PieceMover(PieceTables tables, ObjectReader objectReader, PieceReader pieceReader,
             StripeReader stripeReader, StripeWriter writer, InstantSource clock) {
@@ -50,7 +53,7 @@ public final class PieceMover {
 
     /**
      * Moves a version of a private file, and returns when all its pieces are stored. The layout overrides the policy
-     * of the space from now on. Throws STORE_UNAVAILABLE, QUOTA_EXCEEDED or FILE_NOT_FOUND; the file then stays
+     * of the space from now on. Throws BUSY, STORE_UNAVAILABLE, QUOTA_EXCEEDED or FILE_NOT_FOUND; the file then stays
      * where it was. A locked or inline version also stays, without an error.
      */
     public void moveNow(String space, FileVersion version, Layout layout) {
@@ -62,12 +65,15 @@ public final class PieceMover {
             throw QUOTA_EXCEEDED.because("the stores still keep too many of your deleted files; try again in two "
                     + "days, or ask an administrator for a larger quota");
         }
-        Move move = begin(object, layout, true)
-                .orElseThrow(() -> STORE_UNAVAILABLE.because("the file was deleted"));
-        boolean hasMore;
-        do {
-            hasMore = move.step();
-        } while (hasMore);
+        Bulkhead.Permit permit = moves.acquire();
+        try (permit) {
+            Move move = begin(object, layout, true)
+                    .orElseThrow(() -> STORE_UNAVAILABLE.because("the file was deleted"));
+            boolean hasMore;
+            do {
+                hasMore = move.step();
+            } while (hasMore);
+        }
     }
 
     /** Whether enough stores are reachable and have free space for a move to this layout. */

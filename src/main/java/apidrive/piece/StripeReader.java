@@ -24,13 +24,12 @@ public final class StripeReader {
     private static final Logger LOG = LoggerFactory.getLogger(StripeReader.class);
     private static final long HEAP_PER_READ = 16 << 20;  // an answer of a cloud can take 5 MiB
     private static final long HEAP_PER_REBUILD = 128 << 20;  // it keeps up to 16 pieces
-    private static final int MIN_PERMITS = 4;
 
     private final Pieces pieces;
     private final StoreConnector stores;
     private final InstantSource clock;
-    private final Bulkhead reads = bulkhead(HEAP_PER_READ, "too many downloads are waiting for stores");
-    private final Bulkhead rebuilds = bulkhead(HEAP_PER_REBUILD, "too many downloads need pieces that are missing");
+    private final Bulkhead reads = Bulkhead.ofHeap(HEAP_PER_READ, "too many downloads are waiting for stores");
+    private final Bulkhead rebuilds = Bulkhead.ofHeap(HEAP_PER_REBUILD, "too many downloads need missing pieces");
 
     public StripeReader(Pieces pieces, StoreConnector stores, InstantSource clock) {
         this.pieces = pieces;
@@ -98,10 +97,6 @@ public final class StripeReader {
     /** Jobs and commands need no permit, because they have few threads. */
     private static <T> T limited(Bulkhead bulkhead, Supplier<T> work) {
         return Client.current().isPresent() ? bulkhead.run(work) : work.get();
-    }
-
-    private static Bulkhead bulkhead(long heapEach, String busyDetail) {
-        return new Bulkhead((int) Math.max(MIN_PERMITS, Runtime.getRuntime().maxMemory() / heapEach), busyDetail);
     }
 
     private static byte[] rebuild(Stripe stripe, int number, Map<Integer, byte[]> others) {

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 
 import apidrive.cluster.release.DeletionPause;
 import apidrive.common.batch.Client;
@@ -97,6 +98,27 @@ class PieceJobsIT {
 
         assertThat(downloads.join()).containsOnly(SMALL.length);
         assertThat(ofAnother).isEqualTo(SMALL);
+        assertThat(areAllTaken).isFalse();
+    }
+
+    @Test
+    void few_uploads_at_a_time_wait_in_stores_that_stall() {
+        moved(2, TWO_COPIES, SMALL);
+        int permits = (int) Math.max(4, Runtime.getRuntime().maxMemory() / MIB / 128);
+        List<FileVersion> files = IntStream.rangeClosed(0, permits).mapToObj(n -> space.put("f" + n, SMALL)).toList();
+        Semaphore stall = new Semaphore(0);
+        space.stores.forEach(store -> store.afterPut = stall::acquireUninterruptibly);
+
+        CompletableFuture<List<Integer>> uploads = CompletableFuture.supplyAsync(() ->
+                TestClient.concurrently(files.size(), number -> new FixedClient("eve", "").serve(() -> {
+                    space.mover.moveNow(SpaceWithStores.NAME, files.get(number), TWO_COPIES);
+                    return number;
+                })));
+        boolean areAllTaken = Threads.await(Duration.ofSeconds(2), Duration.ofMillis(50),
+                () -> stall.getQueueLength() >= permits);
+        stall.release(1_000_000);
+
+        assertThat(uploads.join()).hasSameSizeAs(files);
         assertThat(areAllTaken).isFalse();
     }
 

@@ -15,6 +15,7 @@ public final class Bulkhead {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private static final Duration DATABASE_RETRY = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final int MIN_OF_HEAP = 4;  // one address then gets three
 
     /** The permission for one call to run. */
     public final class Permit implements AutoCloseable {
@@ -67,6 +68,11 @@ public final class Bulkhead {
     public Bulkhead(String transfers, int maxRunning) {
         this(new FairQueue(maxRunning, FairQueue.UNLIMITED), true,
                 "this node serves at most " + maxRunning + " " + transfers + " at the same time", RETRY);
+    }
+
+    /** Creates a bulkhead with a permit for each {@code heapEach} bytes of the heap, and at least four. */
+    public static Bulkhead ofHeap(long heapEach, String busyDetail) {
+        return new Bulkhead((int) Math.max(MIN_OF_HEAP, Runtime.getRuntime().maxMemory() / heapEach), busyDetail);
     }
 
     /** Returns a permit, which the caller must close. Throws BUSY if the queue is full, or the wait is too long. */
