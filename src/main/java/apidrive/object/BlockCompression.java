@@ -1,6 +1,5 @@
 package apidrive.object;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -8,13 +7,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
-import java.util.stream.LongStream;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
+import com.google.common.io.ByteStreams;
 
 /**
  * The format of compressed contents. Each MiB is compressed separately, which allows random access. A block consists
@@ -22,6 +21,7 @@ import apidrive.object.read.StoredBytes;
  */
 public final class BlockCompression {
     private static final int BLOCK_BYTES = 1 << 20;
+    private static final int READ_BYTES = 64 << 10;  // what a stalled download keeps; divides BLOCK_BYTES
 
     private BlockCompression() {
     }
@@ -34,10 +34,11 @@ public final class BlockCompression {
     public static RangeReader read(StoredBytes stored, long size, long from, long to) {
         RangeReader blocks =
                 stored.openRange(offset(stored, size, from / BLOCK_BYTES), offset(stored, size, blocks(to)));
-        InputStream in = blocks.stream();
-        Iterator<Long> numbers = LongStream.range(from / BLOCK_BYTES, blocks(to)).iterator();
-        return blocks.decodedAs(() -> numbers.hasNext()
-                ? RangeReader.slice(inflate(in), numbers.next() * BLOCK_BYTES, from, to) : null);
+        Decompressor plain = new Decompressor(blocks.stream(), from, to);
+        return new RangeReader(blocks::await, () -> {
+            blocks.close();
+            plain.inflater.end();
+        }, plain::next);
     }
 
     /** Returns where a block begins in the stored bytes; after the last block, where the index begins. */
@@ -57,12 +58,43 @@ public final class BlockCompression {
         return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES;
     }
 
-    private static byte[] inflate(InputStream in) {
-        try (InputStream block = new InflaterInputStream(
-                new ByteArrayInputStream(in.readNBytes(new DataInputStream(in).readInt())))) {
-            return block.readNBytes(BLOCK_BYTES);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static final class Decompressor {
+        private final Inflater inflater = new Inflater();
+        private final DataInputStream stored;
+        private final long to;
+        private long position;
+        private InputStream compressed = InputStream.nullInputStream();  // the rest of the current block
+        private InputStream plain;  // null before the first block
+
+        Decompressor(InputStream stored, long from, long to) {
+            this.stored = new DataInputStream(stored);
+            this.position = from;
+            this.to = to;
+        }
+
+        byte[] next() {
+            if (position >= to) {
+                return null;
+            }
+            try {
+                if (plain == null || position % BLOCK_BYTES == 0) {
+                    openBlock();
+                }
+                byte[] bytes = new byte[(int) Math.min(READ_BYTES - position % READ_BYTES, to - position)];
+                ByteStreams.readFully(plain, bytes);
+                position += bytes.length;
+                return bytes;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private void openBlock() throws IOException {
+            ByteStreams.exhaust(compressed);
+            compressed = ByteStreams.limit(stored, stored.readInt());
+            inflater.reset();
+            plain = new InflaterInputStream(compressed, inflater, READ_BYTES);
+            plain.skipNBytes(position % BLOCK_BYTES);
         }
     }
 
