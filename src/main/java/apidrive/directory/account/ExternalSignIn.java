@@ -6,9 +6,11 @@ import static apidrive.common.problem.Problem.SECOND_FACTOR;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.right.Subjects;
 
@@ -22,6 +24,7 @@ public final class ExternalSignIn {
     private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
+    private static final String IS_RESET_SINCE = "SELECT FROM directory.account WHERE account = ? AND reset_at > ?";
     /** An address that another account has stays there. */
     private static final String SET_PROFILE = """
             UPDATE directory.account
@@ -36,6 +39,20 @@ public final class ExternalSignIn {
     /** Returns an account, and locks it against a concurrent password reset. Throws NOT_FOUND. */
     public static Account lock(Connection connection, String name) throws SQLException {
         return Accounts.lock(connection, name);
+    }
+
+    /** Returns the time of the directory's database, which also dates the resets of accounts. */
+    public static Instant now(Connection connection) throws SQLException {
+        return Sql.first(connection, "SELECT now()", row -> Instants.instant(row, 1)).orElseThrow();
+    }
+
+    /** Locks an account. Throws FORBIDDEN if it was reset after {@code beganAt}, a result of {@link #now}. */
+    public static void requireNoResetSince(Connection connection, Account account, Instant beganAt)
+            throws SQLException {
+        lock(connection, account.name());
+        if (Sql.first(connection, IS_RESET_SINCE, row -> true, account.id(), beganAt).isPresent()) {
+            throw FORBIDDEN.because("this account was reset after the sign-in began; sign in again");
+        }
     }
 
     /** Keeps a session from being ended before the transaction commits. Throws UNAUTHENTICATED if it has ended. */

@@ -1,6 +1,7 @@
 package apidrive.directory.account;
 
 import java.text.Normalizer;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,8 +18,8 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     private static final String SELECT =
             "SELECT id, hash FROM directory.credential WHERE account = ? AND kind = 'password'";
 
-    /** An account whose password was right. {@code credential} is empty if the source has verified it. */
-    record Verified(Account account, Optional<UUID> credential) {
+    /** An account whose password was right. It has either a stored credential, or the time of asking the source. */
+    record Verified(Account account, Optional<UUID> credential, Optional<Instant> askedAt) {
     }
 
     private record Stored(UUID id, String hash) {
@@ -47,12 +48,14 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     private Optional<Verified> verifyStored(Account account, String password) {
         return database.first(SELECT, row -> new Stored(row.getObject(1, UUID.class), row.getString(2)), account.id())
                 .filter(stored -> Argon2Hash.matches(stored.hash(), normalize(password)))
-                .map(stored -> new Verified(account, Optional.of(stored.id())));
+                .map(stored -> new Verified(account, Optional.of(stored.id()), Optional.empty()));
     }
 
     private Optional<Verified> verifyAtSource(String name, String password, String client) {
         hash(password);  // so that the response time does not reveal whether the account exists
-        return source.verify(name, password, client).map(account -> new Verified(account, Optional.empty()));
+        Instant askedAt = database.autocommit(ExternalSignIn::now);
+        return source.verify(name, password, client)
+                .map(account -> new Verified(account, Optional.empty(), Optional.of(askedAt)));
     }
 
     /** Returns what is stored of a password. */

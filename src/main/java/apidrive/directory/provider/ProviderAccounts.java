@@ -36,7 +36,6 @@ public final class ProviderAccounts {
     private static final String IS_LINKED = """
             SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
              WHERE kind = ? AND account = ? AND NOT is_suspended FOR NO KEY UPDATE OF provider""";
-    private static final String IS_RESET_SINCE = "SELECT FROM directory.account WHERE account = ? AND reset_at > ?";
 
     private final Database database;
 
@@ -100,10 +99,7 @@ public final class ProviderAccounts {
             if (Sql.first(connection, IS_LINKED, row -> true, kind.text(), account.id()).isEmpty()) {
                 throw FORBIDDEN.because("single sign-on has just been changed or turned off");
             }
-            ExternalSignIn.lock(connection, account.name());
-            if (Sql.first(connection, IS_RESET_SINCE, row -> true, account.id(), beganAt).isPresent()) {
-                throw FORBIDDEN.because("this account was reset after the sign-in began; sign in again");
-            }
+            ExternalSignIn.requireNoResetSince(connection, account, beganAt);
             return ExternalSignIn.openByProvider(connection, account, kind.text(), device);
         });
     }

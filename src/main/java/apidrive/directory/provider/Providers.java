@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Exposures;
+import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
 
@@ -53,9 +53,9 @@ public final class Providers {
         return database.first(FIND, this::provider, kind.text());
     }
 
-    /** Returns the time of the directory's database, which also dates the resets of accounts. */
+    /** See {@link ExternalSignIn#now}. */
     public Instant now() {
-        return database.first("SELECT now()", row -> Instants.instant(row, 1)).orElseThrow();
+        return database.autocommit(ExternalSignIn::now);
     }
 
     /** Returns the provider if people can sign in through it. */

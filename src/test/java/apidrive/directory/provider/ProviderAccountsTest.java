@@ -300,6 +300,21 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void a_password_that_ldap_accepted_before_a_reset_opens_no_session() {
+        Provider ldap = withServer(LDAP, "good");
+        providers.save(ldap, root);
+        Account ada = people.admit(ldap, person("7", "ada"), CLIENT);
+        Identity owner = people.open(LDAP, ada, BROWSER, providers.now()).identity();
+        Passwords overtaken = new Passwords(runner, Instant::now, (name, password, client) -> {
+            new ProviderReset(runner).endEverything(owner, BROWSER);
+            return Optional.of(ada);
+        }, new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now));
+
+        assertThatThrownBy(() -> overtaken.signIn("ada", "stolen", Optional.empty(), BROWSER))
+                .hasMessageContaining("was reset");
+    }
+
+    @Test
     void the_owner_cannot_remove_the_link_to_the_other_provider() {
         Account ada = admit("1", "ada");
         providers.save(withServer(LDAP, "good"), root);
