@@ -133,6 +133,9 @@ public final class Transactions {
                 writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
             }
             charge(target, to, Action.MOVE);
+            if (target.growth().stored() > 0) {
+                Quota.requireReserve(connection, to.space());
+            }
             charge(source, from, Action.TRASH);
             return null;
         });

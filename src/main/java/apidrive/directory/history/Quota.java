@@ -60,7 +60,7 @@ public final class Quota {
              WHERE name = ? AND quota IS NOT NULL
             RETURNING used + directory.used_outside(account) > quota, parts > quota""";
     private static final String BEYOND_RESERVE =
-            "SELECT FROM directory.space WHERE space = ? AND stored - quota > 2.0 * %s".formatted(History.BUDGET);
+            "SELECT FROM directory.space WHERE name = ? AND stored - quota > 2.0 * %s".formatted(History.BUDGET);
 
     /**
      * What a transaction adds, in bytes; negative if it frees them.
@@ -144,12 +144,12 @@ public final class Quota {
 
     /**
      * Throws QUOTA_EXCEEDED if files and history together exceed the quota and twice the budget of the history. An
-     * owner could otherwise delete, upload and rewind without end.
+     * owner could otherwise delete, upload and rewind without end, or move files in while a rewind keeps the history.
      */
-    public static void requireReserve(Connection connection, int space) throws SQLException {
+    public static void requireReserve(Connection connection, String space) throws SQLException {
         if (Sql.first(connection, BEYOND_RESERVE, row -> true, space).isPresent()) {
-            throw QUOTA_EXCEEDED.because("files and history together are far larger than the quota; delete files, "
-                    + "or ask an administrator for more space");
+            throw QUOTA_EXCEEDED.because("files and their history together would be far larger than the quota; "
+                    + "delete files, or ask an administrator for more space");
         }
     }
 

@@ -198,7 +198,7 @@ public final class Rewinds {
 
     private static void requireReserves(Past past, FilePath folder) throws SQLException {
         RowUsage.requireReserve(past.connection(), folder.space());
-        Quota.requireReserve(past.connection(), past.space());
+        Quota.requireReserve(past.connection(), folder.space());
     }
 
     private static Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {

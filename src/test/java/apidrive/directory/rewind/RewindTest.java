@@ -128,6 +128,16 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void moves_from_another_space_cannot_multiply_the_quota_while_the_history_is_not_cut() {
+        assertThatThrownBy(() -> IntStream.range(0, 10).forEach(number -> {
+            put(bob, "bob/file", 900 + number);
+            move(ADMINISTRATOR, "bob/file", "ada/file");
+        })).matches(QUOTA_EXCEEDED::matches);
+
+        assertThat(tree()).isEqualTo(Map.of("file", 902L));
+    }
+
+    @Test
     void rewinding_back_and_forth_ends_at_twice_the_limit_on_rows() {
         put(ada, "ada/f/a", 10);
         Instant before = directory.now();
