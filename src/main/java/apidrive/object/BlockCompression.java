@@ -4,16 +4,20 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.zip.DeflaterOutputStream;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 import com.google.common.io.ByteStreams;
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 
 /**
  * The format of compressed contents. Each MiB is compressed separately, which allows random access. A block consists
@@ -98,9 +102,14 @@ public final class BlockCompression {
         }
     }
 
+    /**
+     * Keeps a block in small arrays. G1 gives a large one whole regions, and up to Java 21 it cannot collect them
+     * while other threads are in zlib (JEP 423).
+     */
     private static final class Compressor implements BlockStream.Blocks {
         private final InputStream plain;
         private final ByteArrayOutputStream index = new ByteArrayOutputStream();
+        private final Deque<byte[]> pending = new ArrayDeque<>();
         private long offset;
         private boolean isEnded;
 
@@ -110,22 +119,34 @@ public final class BlockCompression {
 
         @Override
         public byte[] next() throws IOException {
-            if (isEnded) {
-                return null;
+            if (!pending.isEmpty() || isEnded) {
+                return pending.poll();
             }
-            byte[] block = plain.readNBytes(BLOCK_BYTES);
-            if (block.length == 0) {
+            if (!compressBlock()) {
+                pending.clear();
                 isEnded = true;
                 return index.toByteArray();
             }
-            ByteArrayOutputStream zlib = new ByteArrayOutputStream();
-            try (OutputStream out = new DeflaterOutputStream(zlib)) {
-                out.write(block);
+            int length = pending.stream().mapToInt(bytes -> bytes.length).sum();
+            index.writeBytes(Longs.toByteArray(offset));
+            offset += Integer.BYTES + length;
+            return Ints.toByteArray(length);
+        }
+
+        /** Adds the zlib stream of the next block to {@link #pending}; returns false if that block is empty. */
+        private boolean compressBlock() throws IOException {
+            Deflater deflater = new Deflater();
+            try {
+                InputStream zlib =
+                        new DeflaterInputStream(ByteStreams.limit(plain, BLOCK_BYTES), deflater, READ_BYTES);
+                byte[] buffer = new byte[READ_BYTES];
+                for (int count; (count = zlib.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+                    pending.add(Arrays.copyOf(buffer, count));
+                }
+                return deflater.getBytesRead() > 0;
+            } finally {
+                deflater.end();
             }
-            index.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(offset).array());
-            offset += Integer.BYTES + zlib.size();
-            return ByteBuffer.allocate(Integer.BYTES + zlib.size()).putInt(zlib.size())
-                    .put(zlib.toByteArray()).array();
         }
     }
 }

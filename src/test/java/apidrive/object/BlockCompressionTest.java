@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.stream.IntStream;
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 import com.google.common.collect.Iterators;
+import com.google.common.io.ByteStreams;
+import com.sun.management.ThreadMXBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +48,23 @@ class BlockCompressionTest {
         try (RangeReader range = BlockCompression.read(compress(new byte[MIB]), MIB, 0, MIB)) {
             assertThat(range.next().length).isEqualTo(64 << 10);
         }
+    }
+
+    @Test
+    void compressing_allocates_little_more_than_its_result() throws IOException {
+        byte[] plain = new byte[8 * MIB];
+        new Random(1).nextBytes(plain);
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        ByteStreams.exhaust(BlockCompression.compress(new ByteArrayInputStream(plain)));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(2L * plain.length);
+    }
+
+    @Test
+    void no_bytes_become_no_bytes() throws IOException {
+        assertThat(compress(new byte[0]).size()).isZero();
     }
 
     private static StoredBytes compress(byte[] plain) throws IOException {
