@@ -40,7 +40,11 @@ import org.apache.hc.core5.util.Timeout;
  * {@link PeerAddress} allows, follows no redirects, and limits the size and duration of every answer. Thread-safe.
  */
 public final class CloudHttp implements AutoCloseable {
-    private static final int MAX_ANSWER_BYTES = 2 << 20;  // a piece, or a page of a listing
+    /** For a piece, or a page of a listing. */
+    static final int MAX_ANSWER_BYTES = 2 << 20;
+    /** For a status or an error page from a server that an account has chosen. Jobs await dozens at a time. */
+    static final int MAX_SHORT_ANSWER_BYTES = 128 << 10;
+
     private static final int MAX_CONNECTIONS = 256;
     private static final int MAX_CONNECTIONS_PER_HOST = 16;
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(10);

@@ -1,5 +1,7 @@
 package apidrive.piece.cloud;
 
+import static apidrive.piece.cloud.CloudHttp.MAX_ANSWER_BYTES;
+import static apidrive.piece.cloud.CloudHttp.MAX_SHORT_ANSWER_BYTES;
 import static org.apache.hc.core5.http.HttpStatus.SC_NOT_FOUND;
 import static org.apache.hc.core5.http.HttpStatus.SC_NO_CONTENT;
 import static org.apache.hc.core5.http.HttpStatus.SC_OK;
@@ -61,7 +63,7 @@ final class S3Store implements ByteStore {
 
     @Override
     public void put(UUID key, byte[] data) {
-        CloudReply reply = send(object("PUT", key).withBody(CloudRequest.BYTES_TYPE, data));
+        CloudReply reply = send(object("PUT", key).withBody(CloudRequest.BYTES_TYPE, data), MAX_SHORT_ANSWER_BYTES);
         if (reply.status() != SC_OK || reply.header("ETag").isEmpty() || reply.body().length > 0) {
             throw failure(reply);
         }
@@ -69,7 +71,7 @@ final class S3Store implements ByteStore {
 
     @Override
     public Optional<byte[]> get(UUID key) {
-        CloudReply reply = send(object("GET", key));
+        CloudReply reply = send(object("GET", key), MAX_ANSWER_BYTES);
         if (isMissing(reply)) {
             return Optional.empty();
         }
@@ -81,7 +83,7 @@ final class S3Store implements ByteStore {
 
     @Override
     public void delete(UUID key) {
-        CloudReply reply = send(object("DELETE", key));
+        CloudReply reply = send(object("DELETE", key), MAX_SHORT_ANSWER_BYTES);
         if (reply.status() != SC_NO_CONTENT && !isMissing(reply)) {
             throw failure(reply);
         }
@@ -89,21 +91,21 @@ final class S3Store implements ByteStore {
 
     @Override
     public boolean list(Consumer<List<UUID>> pages) {
-        PieceNames.list(cursor -> page(cursor, PieceNames.PAGE_SIZE), pages);
+        PieceNames.list(cursor -> page(cursor, PieceNames.PAGE_SIZE, MAX_ANSWER_BYTES), pages);
         return true;
     }
 
     /** S3 reports neither capacity nor use, so this only checks that the bucket can be listed. */
     @Override
     public StoreUsage usage() {
-        page(Optional.empty(), 1);
+        page(Optional.empty(), 1, MAX_SHORT_ANSWER_BYTES);
         return new StoreUsage(Optional.empty(), 0);
     }
 
-    private PieceNames.Page page(Optional<String> cursor, int size) {
+    private PieceNames.Page page(Optional<String> cursor, int size, int maxBytes) {
         CloudReply reply = send(CloudRequest.of("GET", bucketUrl + "/?list-type=2&max-keys=" + size + "&prefix="
                 + CloudRequest.encode(prefix)
-                + cursor.map(token -> "&continuation-token=" + CloudRequest.encode(token)).orElse("")));
+                + cursor.map(token -> "&continuation-token=" + CloudRequest.encode(token)).orElse("")), maxBytes);
         Xml result = Xml.parse(reply.body(), "ListBucketResult").filter(any -> reply.status() == SC_OK)
                 .orElseThrow(() -> failure(reply));
         List<String> names = result.texts("Key").stream().filter(name -> name.startsWith(prefix))
@@ -116,7 +118,7 @@ final class S3Store implements ByteStore {
         return CloudRequest.of(method, bucketUrl + "/" + prefix + key);
     }
 
-    private CloudReply send(CloudRequest request) {
+    private CloudReply send(CloudRequest request, int maxBytes) {
         Map<String, String> key = secrets.get();
         SdkHttpRequest signed = SIGNER.sign(signing -> signing
                 .identity(AwsCredentialsIdentity.create(key.get(ACCESS_KEY), key.get(SECRET_KEY)))
@@ -129,7 +131,7 @@ final class S3Store implements ByteStore {
                 .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)).request();
         Map<String, String> headers = new HashMap<>(request.headers());
         signed.forEachHeader((name, values) -> headers.put(name, values.get(0)));
-        return http.send(new CloudRequest(request.method(), request.url(), headers, request.body()));
+        return http.send(new CloudRequest(request.method(), request.url(), headers, request.body()), maxBytes);
     }
 
     private static boolean isMissing(CloudReply reply) {

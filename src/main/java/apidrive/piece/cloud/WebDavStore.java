@@ -74,7 +74,7 @@ final class WebDavStore implements ByteStore {
 
     @Override
     public Optional<byte[]> get(UUID key) {
-        CloudReply reply = send(file("GET", key));
+        CloudReply reply = http.send(authorize(file("GET", key)));
         if (reply.status() == SC_NOT_FOUND) {
             requireWebDav();
             return Optional.empty();
@@ -159,7 +159,7 @@ final class WebDavStore implements ByteStore {
     }
 
     private CloudReply send(CloudRequest request) {
-        return http.send(authorize(request));
+        return http.send(authorize(request), CloudHttp.MAX_SHORT_ANSWER_BYTES);
     }
 
     private CloudRequest authorize(CloudRequest request) {

@@ -25,9 +25,19 @@ record Xml(Map<String, List<String>> textsByName) {
     private static final int MAX_ELEMENTS = 250_000;  // a WebDAV listing has up to ten for each piece
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_DEPTH = 32;
+    private static final int MAX_TEXT = 16 << 10;  // characters
 
     /** Returns empty unless the body is XML whose root has this name. */
     static Optional<Xml> parse(byte[] body, String root) {
+        return body.length > CloudHttp.MAX_SHORT_ANSWER_BYTES ? readAlone(body, root) : read(body, root);
+    }
+
+    /** The parser buffers a whole comment or attribute, in six times its bytes. */
+    private static synchronized Optional<Xml> readAlone(byte[] body, String root) {
+        return read(body, root);
+    }
+
+    private static Optional<Xml> read(byte[] body, String root) {
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultInstance();  // namespaces count as attributes
             // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
@@ -86,7 +96,10 @@ record Xml(Map<String, List<String>> textsByName) {
         }
 
         @Override
-        public void characters(char[] characters, int start, int length) {
+        public void characters(char[] characters, int start, int length) throws SAXException {
+            if (text.length() + length > MAX_TEXT) {
+                throw new SAXException("a text is too long");
+            }
             text.append(characters, start, length);
         }
 

@@ -137,12 +137,23 @@ class CloudHttpIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"<name%d/>", "<a name%d=''/>", "<a xmlns:name%d='b'/>", "<?name%d?>"})
-    void refuses_a_listing_with_thousands_of_different_names(String markup) {
+    @ValueSource(strings = {"<name%d/>", "<a name%d=''/>", "<a xmlns:name%d='b'/>", "<?name%d?>", "one long text %d"})
+    void refuses_a_listing_with_thousands_of_different_names_or_a_long_text(String markup) {
         String xml = IntStream.range(0, 2_000).mapToObj(markup::formatted)
                 .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
         try (TestServer server = new TestServer(call -> call.answer(200, "application/xml", xml.getBytes(UTF_8)))) {
             assertUnavailable(() -> bucket(server).list(page -> { }), "");
+        }
+    }
+
+    @Test
+    void only_a_piece_or_a_listing_may_have_a_long_answer() {
+        try (TestServer server = new TestServer(call -> call.answer(200, "application/xml", new byte[1 << 20]))) {
+            for (ByteStore store : List.of(bucket(server), webDav(server))) {
+                assertUnavailable(store::usage, "too long");
+                assertUnavailable(() -> store.put(UUID.randomUUID(), new byte[0]), "too long");
+                assertUnavailable(() -> store.delete(UUID.randomUUID()), "too long");
+            }
         }
     }
 
