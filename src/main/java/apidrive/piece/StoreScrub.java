@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StoreScrub implements ParallelJob.Task {
     static final Duration VERIFY_INTERVAL = Duration.ofDays(30);
-    /** A hostile store can invent keys for ever. These limits end its listing. */
+    /** A hostile store can invent keys for ever. These limits end its listing; a space's stores share the first. */
     static final int MAX_UNKNOWN_KEYS = 100_000;
     private static final Duration MAX_LIST_TIME = Duration.ofMinutes(10);
     private static final Logger LOG = LoggerFactory.getLogger(StoreScrub.class);
@@ -86,14 +86,16 @@ final class StoreScrub implements ParallelJob.Task {
         listedAt = now;
         long start = System.nanoTime();
         AtomicLong known = new AtomicLong();
-        AtomicLong unknown = new AtomicLong(tables.deletions().count(id));
+        AtomicLong unknown = new AtomicLong(tables.deletions().count(store));
         boolean isListed = connector.open(store.address()).list(keys -> {
             if (unknown.get() >= MAX_UNKNOWN_KEYS || System.nanoTime() - start > MAX_LIST_TIME.toNanos()) {
                 throw STORE_UNAVAILABLE.because("the listing does not end");
             }
             long found = tables.deletions().scheduleUnknown(id, keys, now.plus(PieceDeletions.UNKNOWN_KEY_RETENTION));
             known.addAndGet(found);
-            unknown.addAndGet(keys.size() - found);
+            if (found < keys.size()) {  // other stores of the space may be adding keys too
+                unknown.set(Math.max(unknown.get() + keys.size() - found, tables.deletions().count(store)));
+            }
         });
         if (isListed && known.get() < tables.pieces().countIntact(id, now)) {
             LOG.warn("a store lists fewer pieces than it should have, so all are verified store={}", id);

@@ -293,9 +293,9 @@ class PieceJobsIT {
     }
 
     @Test
-    void a_store_that_invents_keys_cannot_fill_the_directory() {
-        space = new SpaceWithStores(1);
-        space.stores.get(0).inventsKeys = true;
+    void stores_that_invent_keys_cannot_fill_the_directory() {
+        space = new SpaceWithStores(2);
+        space.stores.forEach(store -> store.inventsKeys = true);
 
         space.pass(MINUTE);
         space.pass(Duration.ofDays(1));

@@ -43,7 +43,9 @@ public final class PieceDeletions {
             SELECT store FROM directory.store
              WHERE failing_since IS NULL
                AND (SELECT min(due_at) FROM directory.piece_deletion WHERE piece_deletion.store = store.store) <= ?""";
-    private static final String COUNT = "SELECT count(*) FROM directory.piece_deletion WHERE store = ?";
+    private static final String COUNT = """
+            SELECT count(*) FROM directory.piece_deletion
+             WHERE store = ANY (ARRAY(SELECT store FROM directory.store WHERE store = ? OR space = ?::integer))""";
     private static final String POSTPONE_RESTORED =
             "UPDATE directory.piece_deletion SET due_at = now() + make_interval(days => ?) WHERE NOT is_started";
     private static final String EXPEDITE =
@@ -129,9 +131,9 @@ public final class PieceDeletions {
         return database.rows(STORES_WITH_DUE, PieceDeletions::id, now);
     }
 
-    /** Counts the keys of a store that are to be deleted, now or later. */
-    public long count(UUID store) {
-        return database.first(COUNT, row -> row.getLong(1), store).orElseThrow();
+    /** Counts the keys that are to be deleted, now or later, from a store and from the others of its space. */
+    public long count(Store store) {
+        return database.first(COUNT, row -> row.getLong(1), store.id(), store.space().orElse(null)).orElseThrow();
     }
 
     /** Makes the deletions of a store due by this time at the latest. */
