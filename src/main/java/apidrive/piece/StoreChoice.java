@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Random;
 import java.util.UUID;
 
 import apidrive.directory.store.Store;
+import com.google.common.hash.Hashing;
 
 /** Chooses the stores for the pieces of a stripe. Pure. */
 final class StoreChoice {
@@ -23,7 +23,7 @@ final class StoreChoice {
      */
     static List<Store> rank(UUID set, List<Store> usable, List<Store> used, int pieceBytes) {
         List<Store> left = new ArrayList<>(usable);
-        Collections.shuffle(left, new Random(set.getLeastSignificantBits()));
+        left.sort(Comparator.comparingLong(store -> draw(set, store)));
         left.removeIf(store -> !store.acceptsPieces() || !hasRoom(store, pieceBytes)
                 || used.stream().anyMatch(other -> other.id().equals(store.id())));
         List<String> zones = new ArrayList<>(used.stream().map(StoreChoice::zone).toList());
@@ -36,6 +36,11 @@ final class StoreChoice {
             zones.add(zone(best));
         }
         return ranked;
+    }
+
+    /** Rendezvous hashing: a store that fails or joins does not change the order of the others. */
+    private static long draw(UUID set, Store store) {
+        return Hashing.farmHashFingerprint64().hashUnencodedChars(set + " " + store.id()).asLong();
     }
 
     private static boolean hasRoom(Store store, int bytes) {

@@ -40,6 +40,16 @@ class StoreChoiceTest {
     }
 
     @Test
+    void the_order_stays_the_same_without_a_store_that_has_failed() {
+        List<Store> stores = Stream.generate(() -> store("")).limit(12).toList();
+        UUID set = UUID.randomUUID();
+
+        assertThat(StoreChoice.rank(set, stores, List.of(), 1))
+                .containsSubsequence(StoreChoice.rank(set, stores.subList(1, 12), List.of(), 1))
+                .isNotEqualTo(StoreChoice.rank(UUID.randomUUID(), stores, List.of(), 1));
+    }
+
+    @Test
     void skips_stores_that_are_full_failing_or_draining() {
         Store fits = store("", false, new StoreUsage(Optional.of(100L), 90), Optional.empty());
         List<Store> stores = List.of(fits,
