@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
@@ -116,19 +115,16 @@ class OriginalClientsIT {
                     network.node(i).database().number(leaf) == 1)).hasSize(3));
             int[] others = IntStream.range(0, 6).filter(i -> network.node(i).database().number(leaf) == 0).toArray();
             for (int reader : others) {
-                long[] before = IntStream.range(0, 6)
-                        .mapToLong(i -> network.node(i).requests("/api/peer/fetch")).toArray();
+                long before = fetches(network);
                 assertThat(TestClient.of(network.node(reader)).get(path).bytes()).isEqualTo(data);
-                long[] fetches = IntStream.range(0, 6)
-                        .mapToLong(i -> network.node(i).requests("/api/peer/fetch") - before[i]).toArray();
-                assertThat(LongStream.of(fetches).sum()).as("for its root and its leaf").isBetween(1L, 4L);
+                // A node counts a request after it has sent the answer.
+                long first = Awaitility.await().until(() -> fetches(network) - before, count -> count > 0);
+                assertThat(first).as("for its root and its leaf").isLessThanOrEqualTo(4);
 
                 for (int again = 0; again < 5; again++) {
                     assertThat(TestClient.of(network.node(reader)).get(path).bytes()).isEqualTo(data);
                 }
-                assertThat(IntStream.range(0, 6)
-                        .mapToLong(i -> network.node(i).requests("/api/peer/fetch") - before[i]).sum())
-                        .as("fetched chunks are cached").isLessThanOrEqualTo(LongStream.of(fetches).sum() + 4);
+                assertThat(fetches(network) - before).as("fetched chunks are cached").isLessThanOrEqualTo(first + 4);
             }
         }
     }
@@ -174,5 +170,9 @@ class OriginalClientsIT {
             assertThat(web.get("/fetch/" + Sha1.of(data)).bytes()).isEqualTo(data);
             assertThat(TestClient.of(network.node(2)).get("/fetch/" + Sha1.of(data)).bytes()).isEqualTo(data);
         }
+    }
+
+    private static long fetches(TestNetwork network) {
+        return IntStream.range(0, 6).mapToLong(i -> network.node(i).requests("/api/peer/fetch")).sum();
     }
 }
