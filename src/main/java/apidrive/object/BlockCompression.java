@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.zip.Deflater;
-import java.util.zip.DeflaterInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
@@ -102,10 +100,7 @@ public final class BlockCompression {
         }
     }
 
-    /**
-     * Keeps a block in small arrays. G1 gives a large one whole regions, and up to Java 21 it cannot collect them
-     * while other threads are in zlib (JEP 423).
-     */
+    /** Keeps a block in small arrays, because G1 gives a large one whole regions. */
     private static final class Compressor implements BlockStream.Blocks {
         private final InputStream plain;
         private final ByteArrayOutputStream index = new ByteArrayOutputStream();
@@ -137,11 +132,14 @@ public final class BlockCompression {
         private boolean compressBlock() throws IOException {
             Deflater deflater = new Deflater();
             try {
-                InputStream zlib =
-                        new DeflaterInputStream(ByteStreams.limit(plain, BLOCK_BYTES), deflater, READ_BYTES);
-                byte[] buffer = new byte[READ_BYTES];
-                for (int count; (count = zlib.readNBytes(buffer, 0, buffer.length)) > 0; ) {
-                    pending.add(Arrays.copyOf(buffer, count));
+                InputStream block = ByteStreams.limit(plain, BLOCK_BYTES);
+                byte[] part = new byte[DeflateBuffers.BYTES];
+                while (!deflater.finished()) {
+                    int count = block.readNBytes(part, 0, part.length);
+                    if (count < part.length) {
+                        deflater.finish();
+                    }
+                    pending.addAll(DeflateBuffers.deflate(deflater, part, count));
                 }
                 return deflater.getBytesRead() > 0;
             } finally {
