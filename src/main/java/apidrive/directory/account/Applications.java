@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.origin.OriginKind;
@@ -36,6 +37,7 @@ public final class Applications {
     private static final String DELETE = "DELETE FROM directory.application WHERE id = ?";
 
     private final Database database;
+    private final WriteBudget writeBudget = new WriteBudget();
 
     public Applications(Database database) {
         this.database = database;
@@ -52,8 +54,9 @@ public final class Applications {
         return database.rows(OF_OWNER, Applications::application, owner);
     }
 
-    /** Registers an application. Throws FORBIDDEN if its owner has too many. */
+    /** Registers an application. Throws FORBIDDEN if its owner has too many, and BUSY. */
     public void create(Application application, Audit.Actor actor) {
+        awaitBudget(application);
         database.inTransaction(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
             if (Sql.rows(connection, ALL_OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
@@ -66,8 +69,9 @@ public final class Applications {
         });
     }
 
-    /** Saves the name and the redirect URIs. */
+    /** Saves the name and the redirect URIs. Throws BUSY after thousands of changes in a minute. */
     public void update(Application application, Audit.Actor actor) {
+        awaitBudget(application);
         String[] uris = application.redirectUris().toArray(String[]::new);
         database.run(connection -> {
             Origins.lockAccount(connection, actor);
@@ -86,6 +90,11 @@ public final class Applications {
             Audit.recordSuccess(connection, actor, "delete-application", application.name());
             return Sql.run(connection, DELETE, application.id());
         });
+    }
+
+    private void awaitBudget(Application application) {
+        writeBudget.await(application.owner());
+        writeBudget.add(application.owner(), String.join("", application.redirectUris()).length());
     }
 
     private static Application application(ResultSet row) throws SQLException {
