@@ -89,7 +89,9 @@ final class Propfind {
     private Element response(Resource resource) {
         Map<String, Element> all = new LinkedHashMap<>();
         liveProperties(resource).forEach(property -> all.put(Xml.name(property), property));
-        resource.properties().forEach((name, text) -> all.put(name, xml.fromStored(text)));
+        Map<String, String> dead = resource.properties();
+        Stream<String> wanted = wantsAll ? dead.keySet().stream() : named.stream().map(Xml::name).distinct();
+        wanted.filter(dead::containsKey).forEach(name -> all.put(name, xml.fromStored(dead.get(name))));
         if (wantsNamesOnly) {
             all.replaceAll((name, property) -> xml.nameOnly(property));
         }

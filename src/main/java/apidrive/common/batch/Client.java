@@ -62,7 +62,7 @@ public interface Client {
 
     /**
      * Lets the client's next request start, if this one was among the few that the node runs for it at a time. Call
-     * this before a wait that may be long. Does nothing the second time.
+     * this before a wait that may be long. Does nothing if the turn has ended already.
      */
     void endTurn();
 

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import apidrive.common.batch.Client;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.job.Threads;
 import apidrive.common.net.HeaderMemory;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
@@ -44,7 +44,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
-    private static final Duration MAX_TURN = Duration.ofSeconds(2);  // unless the route is computing
     private static final int WAITING_ROUTE_BYTES = 1 << 20;  // the parsed request, and a page of a streamed list
     private static final Runnable NOTHING = () -> { };
 
@@ -70,7 +69,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final BlockingResponse response;
     private final AnswerEnd end;
     private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
-    private final CompletableFuture<Void> turnEnded = new CompletableFuture<>();
+    private final Turn turn = new Turn();
     private State state = State.RECEIVING;
     private long stateSince;
     private Thread routeThread;
@@ -138,6 +137,13 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     @Override
+    public void shareProcessors() throws InterruptedIOException {
+        if (turn.isSliceUsed() && Client.current().isPresent() && !Thread.holdsLock(this) && mayBlock()) {
+            turn.awaitNext(this);
+        }
+    }
+
+    @Override
     public synchronized boolean mayBlock() {
         return mayBlock;
     }
@@ -167,9 +173,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     void checkTimeouts() {
-        if (!turnEnded.isDone() && waitsAfterLongTurn()) {
-            endTurn();
-        }
+        turn.endIfStalled();
         overdue().ifPresent(this::cancel);
     }
 
@@ -207,12 +211,12 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public void endTurn() {
-        turnEnded.complete(null);
+        turn.end();
     }
 
     @Override
-    public CompletableFuture<Void> turnEnded() {
-        return turnEnded;
+    public Turn turn() {
+        return turn;
     }
 
     @Override
@@ -340,10 +344,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         if (!isDone() && in.discard()) {
             update(NOTHING);  // the timer ends this after LINGER_TIME
         }
-    }
-
-    private synchronized boolean waitsAfterLongTurn() {
-        return state == State.RUNNING && isInStateLongerThan(MAX_TURN) && !Threads.isComputing(routeThread);
     }
 
     private synchronized Optional<ProblemException> overdue() {

@@ -140,6 +140,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, into.length);
+        exchange.shareProcessors();
         listen();
         synchronized (exchange) {
             if (position < limit || length == 0) {

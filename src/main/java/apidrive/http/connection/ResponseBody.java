@@ -130,6 +130,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
+        exchange.shareProcessors();
         synchronized (exchange) {
             for (int done = 0; done < length; done += MAX_PART_BYTES) {
                 if (done % MAX_WRITE_BYTES == 0) {

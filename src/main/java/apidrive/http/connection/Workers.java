@@ -25,8 +25,7 @@ import com.google.common.primitives.Ints;
  * limits, so that none of these groups can lock out another. Requests over a limit wait without a thread. Thread-safe.
  *
  * <p>A share of the threads does not protect the processors, because there are enough threads for slow transfers. So
- * a request also needs one of its client's few turns. A turn ends when the route ends or begins a long wait
- * ({@link Client#endTurn}). After two seconds, any wait may end it.
+ * a request also needs a {@link Turn}.
  *
  * <p>Only the memory of waiting requests is limited, not their number. A refused client connects again at once, which
  * costs more than letting it wait.
@@ -42,6 +41,8 @@ final class Workers {
     private static final int SMALL_BODY_BYTES = 4_096;  // counts as none
     /** For each address. Fewer would slow down clients whose requests wait for commits. */
     private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
+    /** For each address. One credential has a third of them at least, so it can always use all processors. */
+    private static final int FURTHER_TURNS = 3 * Runtime.getRuntime().availableProcessors();
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** A request that needs a thread for its route. */
@@ -52,8 +53,7 @@ final class Workers {
         /** Completes, under the request's lock, if it stops waiting for a thread. */
         CompletableFuture<Void> routeSkipped();
 
-        /** Completes at the first {@link #endTurn}. */
-        CompletableFuture<Void> turnEnded();
+        Turn turn();
     }
 
     /** Threads for clients. Any route may have to wait, so only their number limits the memory of waiting routes. */
@@ -72,6 +72,7 @@ final class Workers {
     private final FairQueue others;
     private final Map<Threads, FairQueue> turns = Stream.of(Threads.values())
             .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(TURNS)));
+    private final FairQueue furtherTurns = FairQueue.perAddress(FURTHER_TURNS);
 
     /** {@code threads} must start each task at once. */
     Workers(Executor threads, NodeConfig.Objects limits, long heapBytes) {
@@ -143,8 +144,8 @@ final class Workers {
         ticket.admitted().thenRun(() -> whenAdmitted.accept(ticket));
     }
 
-    private static void work(Task exchange, boolean isWorker, FairQueue.Ticket turn) {
-        exchange.turnEnded().thenRun(turn::release);
+    private void work(Task exchange, boolean isWorker, FairQueue.Ticket turn) {
+        exchange.turn().begin(turn, furtherTurns);
         Client.CURRENT.set(exchange);
         try {
             exchange.runRoute(isWorker);

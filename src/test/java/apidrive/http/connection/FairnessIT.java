@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
@@ -100,6 +101,26 @@ class FairnessIT {
     }
 
     @Test
+    void listings_that_have_waited_for_their_body_take_turns_again() throws IOException {
+        String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
+        String body = "<propfind xmlns='DAV:'><prop>" + "<a/>".repeat(490) + "</prop></propfind>";
+        IntStream.range(0, 300).forEach(number -> ada.put(FILES + "ada/many/" + number, "").is(201));
+        for (int i = 0; i < 40; i++) {
+            flood.add(send("192.0.2.6", credential + "\r\nDepth: 1\r\nExpect: 100-continue", "PROPFIND /dav/ada/many/",
+                    body.length(), ""));
+        }
+        assertThat(statuses()).containsOnly(100);
+
+        for (Socket socket : flood) {
+            socket.getOutputStream().write(body.getBytes(US_ASCII));
+        }
+
+        int turns = 3 * Runtime.getRuntime().availableProcessors();
+        await().until(() -> threadsIn("Turn.awaitNext") > 0 || turns >= flood.size());
+        signInListAndUpload(HOME);
+    }
+
+    @Test
     void bodies_in_chunks_of_one_byte_occupy_no_thread_of_the_container() throws Exception {
         String head = "PUT /api/none HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
         byte[] chunks = "1\r\nx\r\n".repeat(10_000).getBytes(US_ASCII);
@@ -115,8 +136,7 @@ class FairnessIT {
             socket.getOutputStream().write(chunks);
         }
 
-        assertThat(Thread.getAllStackTraces().values())
-                .filteredOn(stack -> Arrays.toString(stack).contains("RequestBody.discard")).hasSizeLessThan(2);
+        assertThat(threadsIn("RequestBody.discard")).isLessThan(2);
     }
 
     @Test
@@ -196,6 +216,11 @@ class FairnessIT {
         TestClient.of(node).with(FROM, address).ok("POST", "/api/drive/jwt", "Name", "ada", "Password", PASSWORD);
         ada.get(FILES + "ada/", FROM, address).is(200);
         assertThat(ada.put(FILES + "ada/small", new byte[4_096], FROM, address).status()).isIn(200, 201);
+    }
+
+    private static long threadsIn(String method) {
+        return Thread.getAllStackTraces().values().stream().filter(stack -> Arrays.toString(stack).contains(method))
+                .count();
     }
 
     private static Connection lock(String sql) throws SQLException {

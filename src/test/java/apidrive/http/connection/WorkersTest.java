@@ -28,15 +28,13 @@ class WorkersTest {
     private int turns;
 
     private record Request(String address, Runnable route, String credential, Duration maxWait, Duration lag,
-            boolean isGone, CompletableFuture<Void> routeSkipped, CompletableFuture<Void> turnEnded)
-            implements Workers.Task {
+            boolean isGone, CompletableFuture<Void> routeSkipped, Turn turn) implements Workers.Task {
         Request(String address) {
             this(address, () -> { });
         }
 
         Request(String address, Runnable route) {
-            this(address, route, "", Duration.ZERO, Duration.ZERO, false, new CompletableFuture<>(),
-                    new CompletableFuture<>());
+            this(address, route, "", Duration.ZERO, Duration.ZERO, false, new CompletableFuture<>(), new Turn());
         }
 
         @Override
@@ -51,7 +49,7 @@ class WorkersTest {
 
         @Override
         public void endTurn() {
-            turnEnded.complete(null);
+            turn.end();
         }
 
         @Override

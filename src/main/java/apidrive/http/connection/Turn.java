@@ -1,0 +1,88 @@
+package apidrive.http.connection;
+
+import java.io.InterruptedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+import apidrive.common.batch.Client;
+import apidrive.common.batch.FairQueue;
+import apidrive.common.job.Threads;
+
+/**
+ * A request's place among the few of its client that may use the processors at a time. A route begins in a turn, and
+ * gives it up before a long wait. A route that computes for long needs a further turn for each time slice. Those are
+ * far fewer, because each keeps a processor busy. Thread-safe.
+ */
+final class Turn {
+    /** Of processor time. Small requests never use that much. */
+    private static final long SLICE_NANOS = Duration.ofMillis(50).toNanos();
+    /** How long a route that is not computing keeps its first turn, and a further one. */
+    private static final Duration FIRST_LENGTH = Duration.ofSeconds(2);
+    private static final Duration FURTHER_LENGTH = Duration.ofMillis(200);
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    private final AtomicReference<FairQueue.Ticket> ticket = new AtomicReference<>();
+    private volatile Thread thread;
+    private volatile long expiresAt;
+    // Only the route's thread uses these.
+    private FairQueue furtherTurns;
+    private long processorTimeAtBegin;
+    private long checkedAt;
+
+    /** Call this on the route's thread. */
+    void begin(FairQueue.Ticket first, FairQueue further) {
+        furtherTurns = further;
+        thread = Thread.currentThread();
+        hold(first, FIRST_LENGTH);
+    }
+
+    /** Does nothing between two turns. */
+    void end() {
+        Optional.ofNullable(ticket.getAndSet(null)).ifPresent(FairQueue.Ticket::release);
+    }
+
+    /** Ends a long turn whose route waits, perhaps for a request that needs a turn. */
+    void endIfStalled() {
+        if (ticket.get() != null && System.nanoTime() - expiresAt > 0 && !Threads.isComputing(thread)) {
+            end();
+        }
+    }
+
+    /** Whether this is the route's thread, and it has used up its time slice. */
+    boolean isSliceUsed() {
+        if (thread != Thread.currentThread() || System.nanoTime() - checkedAt < SLICE_NANOS) {
+            return false;  // reading the processor time costs a system call
+        }
+        checkedAt = System.nanoTime();
+        return THREADS.getCurrentThreadCpuTime() - processorTimeAtBegin >= SLICE_NANOS;
+    }
+
+    /** Waits behind the client's other requests for a further turn, or until the client is gone. */
+    void awaitNext(Client client) throws InterruptedIOException {
+        end();
+        FairQueue.Ticket next = furtherTurns.enter(Optional.of(client));
+        try {
+            while (!next.awaitBriefly()) {
+                if (client.isGone()) {
+                    next.release();
+                    return;
+                }
+            }
+        } catch (InterruptedException e) {
+            next.release();
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node is stopping");
+        }
+        hold(next, FURTHER_LENGTH);
+    }
+
+    private void hold(FairQueue.Ticket admitted, Duration length) {
+        checkedAt = System.nanoTime();
+        expiresAt = checkedAt + length.toNanos();
+        processorTimeAtBegin = THREADS.getCurrentThreadCpuTime();
+        ticket.set(admitted);
+    }
+}
