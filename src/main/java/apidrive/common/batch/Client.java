@@ -78,6 +78,11 @@ public interface Client {
     /** Whether the transfer was cancelled, or the connection is known to be closed. */
     boolean isGone();
 
+    /** Whether the node needs the memory of this request now. Never true if it may have changes to clean up. */
+    default boolean mustStop() {
+        return false;
+    }
+
     /** Ends the transfer. The client gets {@code reason}, or loses its connection if the answer has begun. */
     void cancel(ProblemException reason);
 }

@@ -30,9 +30,9 @@ public final class ConnectionShares {
     }
 
     /**
-     * Runs work that uses a connection. Throws BUSY after {@link Client#maxWait}, but not within a minute, nor
-     * in {@link Client#runWithoutTimeout}. Stops waiting when {@code isUp} is false: the work then waits for the
-     * directory, and requests must not do that one after another.
+     * Runs work that uses a connection. Throws BUSY after {@link Client#maxWait}, but not within a minute, and if
+     * {@link Client#mustStop}; never in {@link Client#runWithoutTimeout}. Stops waiting when {@code isUp} is false:
+     * the work then waits for the directory, and requests must not do that one after another.
      */
     <T> T run(BooleanSupplier isUp, Supplier<T> work) {
         Optional<Client> client = Client.current();
@@ -41,8 +41,7 @@ public final class ConnectionShares {
         }
         FairQueue.Ticket ticket = queue.enter(client);
         try {
-            await(ticket, isUp, Client.HAS_NO_TIMEOUT.get() ? Long.MAX_VALUE
-                    : Math.max(MIN_WAIT.toNanos(), client.get().maxWait().toNanos()));
+            await(ticket, isUp, client.get());
             if (!isUp.getAsBoolean()) {
                 client.get().endTurn();
             }
@@ -54,14 +53,15 @@ public final class ConnectionShares {
         }
     }
 
-    private static void await(FairQueue.Ticket ticket, BooleanSupplier isUp, long maxNanos) {
+    private static void await(FairQueue.Ticket ticket, BooleanSupplier isUp, Client client) {
+        long maxNanos = Math.max(MIN_WAIT.toNanos(), client.maxWait().toNanos());
         long start = System.nanoTime();
         try {
-            while (isUp.getAsBoolean() && !ticket.awaitBriefly()) {
-                if (System.nanoTime() - start > maxNanos) {
+            do {
+                if ((client.mustStop() || System.nanoTime() - start > maxNanos) && !Client.HAS_NO_TIMEOUT.get()) {
                     throw BUSY.because("too many requests are waiting for the database", RETRY);
                 }
-            }
+            } while (isUp.getAsBoolean() && !ticket.awaitBriefly());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw BUSY.because("the node is stopping", RETRY, e);

@@ -58,6 +58,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final Route row;
     private final String address;
     private final String credential;
+    private final boolean onlyReads;
     private final long containerBytes;
     private final FilterChain route;
     private final AsyncContext async;
@@ -77,6 +78,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private boolean hasPermit;
     private boolean isDiscardQueued;
     private ProblemException cancellation;
+    private volatile boolean isShed;
 
     Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
             throws IOException {
@@ -84,6 +86,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.row = RouteTable.ofBothPaths(request);
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
+        this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
         this.containerBytes = Math.max(HeaderMemory.CONNECTION_BYTES, headerBytes(request));
         this.route = route;
         this.async = request.startAsync();
@@ -170,6 +173,25 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public CompletableFuture<Void> routeSkipped() {
         return routeSkipped;
+    }
+
+    synchronized boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
+    boolean isSheddable() {
+        return row.threads() == Route.Threads.CLIENT && !isShed;
+    }
+
+    /** Cancels the request to free its memory. */
+    void shed(ProblemException reason) {
+        cancel(reason);
+        isShed = true;
+    }
+
+    @Override
+    public boolean mustStop() {
+        return isShed && onlyReads;
     }
 
     void checkTimeouts() {

@@ -51,11 +51,13 @@ public final class SlowClientFilter implements Filter {
             Executors.newSingleThreadExecutor(task -> thread(task, "apidrive-request-discarder"));
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Exchange.Shared shared;
+    private final LoadShedder shedder;
 
     public SlowClientFilter(NodeConfig config, ClientAddresses addresses) {
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
                 new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory()), discarder,
                 ConcurrentHashMap.newKeySet());
+        this.shedder = new LoadShedder(shared);
     }
 
     @Override
@@ -101,6 +103,7 @@ public final class SlowClientFilter implements Filter {
             shared.open().forEach(Exchange::checkTimeouts);
             shared.workers().evictSlowClients();
             limitMemory();
+            shedder.check();
         } catch (RuntimeException | Error e) {  // an exception would stop the timer
             LOG.error("checking for slow clients failed", e);
         }

@@ -3,9 +3,11 @@ package apidrive.http.connection;
 import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -18,6 +20,7 @@ import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.route.Route.Threads;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.common.primitives.Ints;
 
 /**
@@ -43,6 +46,8 @@ final class Workers {
     private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
     /** For each address. One credential has a third of them at least, so it can always use all processors. */
     private static final int FURTHER_TURNS = 3 * Runtime.getRuntime().availableProcessors();
+    private static final int RESTRICTED_THREADS = 12;  // for all restricted addresses together
+    private static final Duration RESTRICTED_TIME = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** A request that needs a thread for its route. */
@@ -70,6 +75,9 @@ final class Workers {
     private final FairQueue chunks = new FairQueue(THREADS, FairQueue.UNLIMITED);
     private final FairQueue uploads;
     private final FairQueue others;
+    private final FairQueue restricted = new FairQueue(RESTRICTED_THREADS, FairQueue.UNLIMITED);
+    private final Set<String> restrictedAddresses = Collections.newSetFromMap(Caffeine.newBuilder()
+            .expireAfterWrite(RESTRICTED_TIME).executor(Runnable::run).<String, Boolean>build().asMap());
     private final Map<Threads, FairQueue> turns = Stream.of(Threads.values())
             .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(TURNS)));
     private final FairQueue furtherTurns = FairQueue.perAddress(FURTHER_TURNS);
@@ -87,7 +95,9 @@ final class Workers {
 
     /** Runs the route now or later. {@code bodyBytes} have arrived, and more follow if {@code isBodyPending}. */
     void run(Task exchange, Threads group, long bodyBytes, boolean isBodyPending) {
-        if (isBodyPending || group == Threads.CLIENT && bodyBytes > SMALL_BODY_BYTES) {
+        if (group == Threads.CLIENT && restrictedAddresses.contains(exchange.address())) {
+            enqueue(exchange, group, restricted);
+        } else if (isBodyPending || group == Threads.CLIENT && bodyBytes > SMALL_BODY_BYTES) {
             enqueue(exchange, group, group == Threads.PEER ? peers : uploads);
         } else if (!runOnThisThread(exchange, group)) {
             enqueue(exchange, group, switch (group) {
@@ -99,8 +109,13 @@ final class Workers {
         }
     }
 
+    /** Gives the new requests of an address only a few threads, for a minute. */
+    void restrict(String address) {
+        restrictedAddresses.add(address);
+    }
+
     void evictSlowClients() {
-        List.of(admin, peers, chunks, uploads, others).forEach(FairQueue::evictSlowClients);
+        List.of(admin, peers, chunks, uploads, others, restricted).forEach(FairQueue::evictSlowClients);
     }
 
     /** Runs the route on the container's thread, if its group allows that and it need not wait. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
@@ -200,6 +201,23 @@ class FairnessIT {
     }
 
     @Test
+    void when_the_heap_is_nearly_full_only_the_busiest_address_loses_its_requests() throws Exception {
+        List<byte[]> ballast = fillHeap();
+        try (Connection lock = lock("LOCK TABLE directory.dead_properties");
+                Socket other = send(HOME, eve + "\r\nDepth: 0", "PROPFIND /dav/eve/", 0, "")) {
+            flood(40, "192.0.2.7", eve + "\r\nDepth: 0", number -> "PROPFIND /dav/eve/", "");
+            await().until(this::hasAnyAnswer);
+            ballast.clear();
+            lock.rollback();
+
+            assertThat(status(other)).isEqualTo(207);
+        }
+
+        assertThat(statuses()).contains(503).isSubsetOf(207, 503);
+        signInListAndUpload("192.0.2.7");
+    }
+
+    @Test
     void the_sixth_registration_is_refused_with_the_reason() {
         TestClient visitor = TestClient.of(node).with(FROM, "192.0.2.4");
         for (int i = 0; i < 5; i++) {
@@ -216,6 +234,16 @@ class FairnessIT {
         TestClient.of(node).with(FROM, address).ok("POST", "/api/drive/jwt", "Name", "ada", "Password", PASSWORD);
         ada.get(FILES + "ada/", FROM, address).is(200);
         assertThat(ada.put(FILES + "ada/small", new byte[4_096], FROM, address).status()).isIn(200, 201);
+    }
+
+    /** Leaves 15 percent free. */
+    private static List<byte[]> fillHeap() {
+        System.gc();
+        Runtime java = Runtime.getRuntime();
+        long bytes = java.maxMemory() * 85 / 100 - (java.totalMemory() - java.freeMemory());
+        List<byte[]> ballast = new ArrayList<>(Stream.generate(() -> new byte[10_000]).limit(bytes / 10_000).toList());
+        System.gc();
+        return ballast;
     }
 
     private static long threadsIn(String method) {

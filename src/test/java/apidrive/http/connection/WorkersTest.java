@@ -78,6 +78,16 @@ class WorkersTest {
     }
 
     @Test
+    void a_restricted_address_gets_eight_threads() {
+        Workers idle = new Workers(started::add, new NodeConfig.Objects(1, 32, 64, Duration.ZERO), HEAP_BYTES);
+        idle.restrict("a");
+
+        flood.forEach(request -> idle.run(request, Threads.CLIENT, 0, false));
+
+        assertThat(started).hasSize(turns + 8);
+    }
+
+    @Test
     void the_next_request_starts_when_a_route_ends() {
         started.get(0).run();
 
