@@ -8,6 +8,7 @@ import apidrive.directory.right.Right;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Restores the contents of a deleted folder into the folder that has its path by now. That folder keeps its id and
@@ -39,8 +40,8 @@ final class FolderMerge {
             UPDATE directory.entry
                SET parent = ?, moved_at = now(), placed_at = GREATEST(?::timestamptz, placed_at, created_at)
              WHERE space = ? AND entry = ANY (ARRAY(SELECT entry FROM leaving))""".formatted(Places.SAVE);
-    private static final String CHILDREN =
-            "SELECT entry, key FROM directory.entry WHERE space = ? AND parent = ? ORDER BY key";
+    private static final String NEXT_CHILD =
+            "SELECT entry, key FROM directory.entry WHERE space = ? AND parent = ? AND key > ? ORDER BY key LIMIT 1";
 
     private record Child(long entry, String key) {
     }
@@ -66,10 +67,19 @@ final class FolderMerge {
                 change.now(), space);
         change.rows().add(present.path().isPublic() ? 0 : moved + 1);  // their earlier places
         change.log(Action.RESTORE, EntryPath.of(present));
-        for (Child child : Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getString(2)), space,
-                deleted)) {
-            run(change, child.entry(), change.folder(present.path().child(child.key())));
+        Optional<Child> child = childAfter(connection, space, deleted, "");
+        while (child.isPresent()) {
+            String key = child.get().key();
+            run(change, child.get().entry(), change.folder(present.path().child(key)));
+            child = childAfter(connection, space, deleted, key);
         }
         EntryRows.delete(connection, space, List.of(deleted), change.now());
+    }
+
+    /** One at a time, because the names of all subfolders may not fit into memory. */
+    private static Optional<Child> childAfter(Connection connection, int space, long folder, String key)
+            throws SQLException {
+        return Sql.first(connection, NEXT_CHILD, row -> new Child(row.getLong(1), row.getString(2)), space, folder,
+                key);
     }
 }

@@ -5,7 +5,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
@@ -19,11 +18,11 @@ import apidrive.directory.right.Right;
 /**
  * A visible file or folder with all that a listing shows of it, from one statement.
  *
- * @param properties its dead properties of WebDAV
+ * @param properties its dead properties of WebDAV as JSON; parsed, they can take ten times the memory
  * @param total      what a folder contains; empty for a file, and unless the caller may see all of it
  * @param isCurrent  false if the totals of a folder's space lack changes
  */
-public record PathDetails(PathState state, Instant createdAt, Instant storedAt, Map<String, String> properties,
+public record PathDetails(PathState state, Instant createdAt, Instant storedAt, String properties,
         Optional<FolderTotal> total, boolean isCurrent) {
     /** How many numbers to pass to {@link #findByIds} at a time. The details of one file can take 50 KB. */
     public static final int BATCH = 32;
@@ -76,7 +75,7 @@ public record PathDetails(PathState state, Instant createdAt, Instant storedAt, 
     private static PathDetails read(ResultSet row, PathState state) throws SQLException {
         boolean hasTotal = state.found().path().isFolder() && state.found().inherited().has(Right.SEE);
         return new PathDetails(state, Instants.instant(row, "created_at"), Instants.instant(row, "stored_at"),
-                FileRows.metadata(row.getString("properties")),
+                row.getString("properties"),
                 hasTotal ? Optional.of(FolderTotal.of(row)) : Optional.empty(), !row.getBoolean("is_behind"));
     }
 }

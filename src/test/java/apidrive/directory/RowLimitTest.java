@@ -37,7 +37,6 @@ import apidrive.directory.log.FoldJob;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyAttributes;
 import apidrive.directory.s3.KeyDeletions;
@@ -54,6 +53,8 @@ import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limit on the rows of a space with a quota of 1,000 bytes. Runs without a node. */
 class RowLimitTest {
@@ -134,6 +135,17 @@ class RowLimitTest {
     }
 
     @Test
+    void an_edit_writes_no_row_for_a_tag_that_stays() {
+        String versions = "SELECT xmin FROM directory.entry_tag";
+        annotations.edit(path("bucket/"), ada, (tags, attributes) -> tags.addAll(List.of("stays", "goes")));
+        List<String> before = database.texts(versions + " WHERE tag = 'stays'");
+
+        annotations.edit(path("bucket/"), ada, (tags, attributes) -> tags.remove("goes"));
+
+        assertThat(database.texts(versions)).isEqualTo(before);
+    }
+
+    @Test
     void renaming_a_tag_counts_the_rows_of_its_entries_as_written() {
         AtomicLong written = new AtomicLong();
         Directory watched = new Directory(runner, () -> null, () -> now, Duration.ZERO, () -> { },
@@ -148,9 +160,9 @@ class RowLimitTest {
         assertThat(written.get()).isGreaterThan(10 * RowUsage.ROW_BYTES);
     }
 
-    @Test
-    void a_space_gives_one_recipient_at_most_a_thousand_shares() {
-        String ben = Subjects.account(UUID.randomUUID());
+    @ParameterizedTest
+    @ValueSource(strings = {"account 00000000-0000-0000-0000-000000000001", "everybody", "address 192.0.2.1/32"})
+    void a_space_gives_one_recipient_at_most_a_thousand_shares(String subject) {
         database.execute("""
                 WITH folders AS (
                     INSERT INTO directory.entry (space, parent, key, stored_at, created_at)
@@ -163,12 +175,12 @@ class RowLimitTest {
                     SELECT space, entry, '%s', true, true, true, false, false, false FROM folders
                     RETURNING space, entry, subject)
                 INSERT INTO directory.share (space, entry, subject, id, created_at)
-                SELECT *, gen_random_uuid(), now() FROM rights""".formatted(ben));
+                SELECT *, gen_random_uuid(), now() FROM rights""".formatted(subject));
         Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
         Rights see = new Rights(Set.of(Right.SEE));
 
-        assertRefused(() -> shares.create(new Shares.Grant(path("bucket/"), see, Optional.empty()), ben, ada));
-        shares.create(new Shares.Grant(path("bucket/1/"), see, Optional.empty()), ben, ada);
+        assertRefused(() -> shares.create(new Shares.Grant(path("bucket/"), see, Optional.empty()), subject, ada));
+        shares.create(new Shares.Grant(path("bucket/1/"), see, Optional.empty()), subject, ada);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.directory.FilePath;
 import apidrive.directory.right.CredentialLimit;
 
 /**
@@ -20,6 +21,7 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
         Optional<UUID> token, CredentialLimit limit) {
     /** How long a node may reuse an identity that {@link #isReusable}. */
     public static final Duration REUSE = Duration.ofSeconds(1);
+    private static final int CACHED_BYTES = 500;  // without a folder
 
     /** An identity with all rights of its account. */
     public Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
@@ -55,5 +57,10 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
     public UUID requireSession() {
         return session.filter(id -> account.isPresent())
                 .orElseThrow(() -> FORBIDDEN.because("sign in with your password for this; a token is not enough"));
+    }
+
+    /** The approximate memory of an entry of a cache that has this identity. */
+    public int cachedBytes() {
+        return CACHED_BYTES + limit.path().map(FilePath::pageBytes).orElse(0);
     }
 }

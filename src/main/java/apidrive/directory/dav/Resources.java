@@ -161,7 +161,7 @@ public final class Resources {
         List<Lock> locks = !details.state().hasLocks() ? List.of()
                 : database.inSnapshot(connection -> LockRows.covering(connection, found.space(), found.path()));
         return new Resource(found.path(), found.last(), found.rights(), details.createdAt(), details.state().version(),
-                details.properties(), locks, details.shownTotal(), details.isCurrent(), false);
+                FileRows.metadata(details.properties()), locks, details.shownTotal(), details.isCurrent(), false);
     }
 
     private static Resource child(ResultSet row, FilePath path, Rights inherited, List<Lock> locks, boolean isCurrent)

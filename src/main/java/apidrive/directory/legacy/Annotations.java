@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -50,9 +51,12 @@ public final class Annotations {
              WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
     private static final String SET_ATTRIBUTES = """
             UPDATE directory.entry SET attributes = ?::json WHERE space = ? AND entry = ?""";
-    private static final String DETACH = "DELETE FROM directory.entry_tag WHERE space = ? AND entry = ? RETURNING tag";
+    private static final String ATTACHED =
+            "SELECT tag FROM directory.entry_tag WHERE space = ? AND entry = ? FOR UPDATE";
+    private static final String DETACH =
+            "DELETE FROM directory.entry_tag WHERE space = ? AND entry = ? AND tag <> ALL (?)";
     private static final String ATTACH = """
-            INSERT INTO directory.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[])""";
+            INSERT INTO directory.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
     private static final String TAGS =
             "SELECT tag FROM directory.tag WHERE space = ? AND tag > ? ORDER BY tag LIMIT ?";
     private static final String FIND = "SELECT tag FROM directory.tag WHERE space = ? AND tag = ?";
@@ -91,7 +95,7 @@ public final class Annotations {
             Map<String, Object> attributes = new LinkedHashMap<>(Format.JSON.readDocument(saved).members());
             // Tags are created in sorted order, which avoids deadlocks.
             Set<String> tags = new TreeSet<>(
-                    Sql.rows(connection, DETACH, row -> row.getString(1), found.space(), found.last()));
+                    Sql.rows(connection, ATTACHED, row -> row.getString(1), found.space(), found.last()));
             Set<String> oldTags = Set.copyOf(tags);
             String oldJson = json(attributes);
             edit.apply(tags, attributes);
@@ -99,7 +103,9 @@ public final class Annotations {
                 throw MALFORMED.because("a file or folder has at most " + MAX_TAGS_OF_ENTRY + " tags");
             }
             create(connection, found.space(), tags);
-            Sql.run(connection, ATTACH, found.space(), found.last(), connection.createArrayOf("text", tags.toArray()));
+            Array wanted = connection.createArrayOf("text", tags.toArray());
+            Sql.run(connection, DETACH, found.space(), found.last(), wanted);
+            Sql.run(connection, ATTACH, found.space(), found.last(), wanted);
             String json = json(attributes);
             if (!tags.equals(oldTags) || !Objects.equals(json, oldJson)) {
                 if (path.isPublic()) {

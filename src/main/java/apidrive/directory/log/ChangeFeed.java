@@ -85,7 +85,7 @@ public final class ChangeFeed {
         return database.inSnapshot(connection -> {
             VisibleLog log = visibleLog(connection, space, caller);
             long head = Sql.first(connection, HEAD, row -> row.getLong(1), log.space()).orElseThrow();
-            Cursor newest = new Cursor(head, hash(log.scope(connection)),
+            Cursor newest = new Cursor(head, abbreviate(log.scope(connection)),
                     hash(Sql.first(connection, EPOCH, row -> row.getString(1)).orElse("")),
                     stamp(connection, log, head).orElseThrow());
             if (after.isEmpty()) {
@@ -145,6 +145,10 @@ public final class ChangeFeed {
     }
 
     private static String hash(String text) {
-        return Digest.of(text.getBytes(UTF_8)).toString().substring(0, HASH_DIGITS);
+        return abbreviate(Digest.of(text.getBytes(UTF_8)));
+    }
+
+    private static String abbreviate(Digest digest) {
+        return digest.toString().substring(0, HASH_DIGITS);
     }
 }

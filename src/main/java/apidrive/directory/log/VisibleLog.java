@@ -1,5 +1,7 @@
 package apidrive.directory.log;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -13,6 +15,7 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
@@ -20,6 +23,9 @@ import apidrive.directory.VisibleHistory;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.right.Right;
+import com.google.common.collect.Iterables;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 
 /**
  * The part of a space's log that a caller may see. It is valid in the transaction that has made it.
@@ -29,6 +35,7 @@ import apidrive.directory.right.Right;
  * across such a border they see one path. They see no other shares. An administrator's reads are not changes.
  */
 public final class VisibleLog {
+    private static final int PATHS_AT_A_TIME = 50;  // the longest takes 20 KB
     /** By the number of each entry that is shared with the caller: since when. */
     private static final String STARTS = """
             SELECT jsonb_object_agg(entry, created_at ORDER BY created_at DESC)
@@ -113,25 +120,26 @@ public final class VisibleLog {
     }
 
     /**
-     * Returns a text that differs when the caller sees other files or paths than before, for a reason that its part of
+     * Returns a hash that differs when the caller sees other files or paths than before, for a reason that its part of
      * the log may not show: a share has begun or ended, a folder above it was moved or deleted, or the folder of a
      * limited credential was elsewhere for a while.
      */
-    String scope(Connection connection) throws SQLException {
-        StringBuilder scope = new StringBuilder().append(space());
+    Digest scope(Connection connection) throws SQLException {
+        Hasher scope = Hashing.sha256().newHasher().putString(Integer.toString(space()), UTF_8);
         if (caller.limit().path().isPresent()) {
             List<Long> entries = PathLookup.find(connection, caller.limit().path().get(), caller).entries();
-            scope.append(entries).append(Sql.first(connection, LAST_MOVE, row -> row.getString(1), space(),
-                    connection.createArrayOf("bigint", entries.toArray())).orElseThrow());
+            scope.putString(entries + Sql.first(connection, LAST_MOVE, row -> row.getString(1), space(),
+                    connection.createArrayOf("bigint", entries.toArray())).orElseThrow(), UTF_8);
         }
         if (starts.isPresent()) {
             Map<Long, String> since = new TreeMap<>();
             Sql.each(connection, EACH_START, row -> since.put(row.getLong(1), row.getString(2)), starts.get());
-            Map<Long, EntryPath> shared = EntryPath.find(connection, top, since.keySet());
-            since.keySet().retainAll(shared.keySet());
-            since.forEach((entry, start) -> scope.append("\0" + entry + " " + start + " " + shared.get(entry).path()));
+            for (List<Long> batch : Iterables.partition(since.keySet(), PATHS_AT_A_TIME)) {
+                new TreeMap<>(EntryPath.find(connection, top, batch)).forEach((entry, shared) ->
+                        scope.putString("\0" + entry + " " + since.get(entry) + " " + shared.path(), UTF_8));
+            }
         }
-        return scope.toString();
+        return Digest.ofBytes(scope.hash().asBytes());
     }
 
     /**

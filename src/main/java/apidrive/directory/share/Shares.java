@@ -49,10 +49,10 @@ public final class Shares {
     /** The limit of a page in an answer. */
     public static final PageLimit PAGE = PageLimit.ofAnswer(1_000);
 
-    /** From one space to one account or group. A recipient's search and WebDAV visit each share. */
+    /** From one space to one account, group or address. A recipient's search, feed and WebDAV visit each share. */
     private static final int MAX_PER_RECIPIENT = 1_000;
     private static final String TOO_MANY = """
-            SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject LIKE 'account %'
+            SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject <> 'bucket'
              GROUP BY subject HAVING count(*) > ?""";
     /** Locks like {@link Origins#lockAccount}, so that a removal from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
@@ -328,7 +328,7 @@ public final class Shares {
     public static void requireFewEnough(Connection connection, int space, List<String> subjects) throws SQLException {
         if (Sql.first(connection, TOO_MANY, row -> true, connection.createArrayOf("text", subjects.toArray()), space,
                 MAX_PER_RECIPIENT).isPresent()) {
-            throw QUOTA_EXCEEDED.because("this person or group has " + MAX_PER_RECIPIENT + " shares from this space "
+            throw QUOTA_EXCEEDED.because("this recipient has " + MAX_PER_RECIPIENT + " shares from this space "
                     + "already; share a folder instead, or end some shares");
         }
     }

@@ -22,6 +22,7 @@ import apidrive.directory.right.Caller;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 
@@ -29,6 +30,7 @@ import com.google.common.hash.Hashing;
 final class Mounts {
     /** Twice what one space can give to one person. Later shares are left out, so they cannot displace any. */
     static final int MAX_SHARES = 2_000;
+    private static final int MAX_NAMES = 5;  // that one mount tries
     private static final String FIND = "SELECT * FROM directory.find_mounts(?::uuid, ?::uuid, ?::uuid, ?)";
     private static final String TAKEN = """
             SELECT wanted FROM unnest(?::text[]) AS wanted
@@ -114,25 +116,25 @@ final class Mounts {
     /**
      * An own file or folder keeps its name. Of mounts that want the same name, none gets it: if it passed from one to
      * another, an app would send its new files to the wrong one. Names that differ only in case clash on Windows and
-     * macOS.
+     * macOS. A mount whose names are all taken is left out.
      */
     private Map<String, Mount> chooseNames() {
         Map<String, Mount> named = new LinkedHashMap<>();
-        Multiset<String> wanted = HashMultiset.create();
+        Multiset<HashCode> wanted = HashMultiset.create();
         List<Mount> waiting = all.stream().filter(mount -> mount.kind() != Mount.Kind.OWN && !mount.isEncrypted())
                 .toList();
-        for (int attempt = 0; !waiting.isEmpty(); attempt++) {
+        for (int attempt = 0; attempt < MAX_NAMES && !waiting.isEmpty(); attempt++) {
             List<String> names = new ArrayList<>();
             for (Mount mount : waiting) {
                 names.add(mount.name(attempt));
             }
-            names.forEach(name -> wanted.add(name.toLowerCase(Locale.ROOT)));
+            names.forEach(name -> wanted.add(hashWithoutCase(name)));
             Set<String> own = takenByOwnFiles(names);
             List<Mount> clashing = new ArrayList<>();
             for (int index = 0; index < names.size(); index++) {
                 Mount mount = waiting.get(index);
                 String name = names.get(index);
-                if (!own.contains(name) && wanted.count(name.toLowerCase(Locale.ROOT)) == 1) {
+                if (!own.contains(name) && wanted.count(hashWithoutCase(name)) == 1) {
                     named.put(name, mount);
                 } else {
                     clashing.add(mount);
@@ -141,6 +143,11 @@ final class Mounts {
             waiting = clashing;
         }
         return named;
+    }
+
+    /** Takes less memory than the name. */
+    private static HashCode hashWithoutCase(String name) {
+        return Hashing.sha256().hashUnencodedChars(name.toLowerCase(Locale.ROOT));
     }
 
     private Set<String> takenByOwnFiles(List<String> names) {

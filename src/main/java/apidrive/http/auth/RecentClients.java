@@ -18,12 +18,13 @@ final class RecentClients {
     /** A credential that was revoked within this time before an outage, and not sent again, works in the outage. */
     private static final Duration BEFORE_OUTAGE = Duration.ofMinutes(5);
     private static final Duration MAX_AGE = Duration.ofHours(1);
-    private static final long MAX_CLIENTS = 10_000;
+    private static final long MAX_BYTES = 5 << 20;  // about 10,000 clients
 
     private record Accepted(Identity identity, long nanos) {
     }
 
-    private final Cache<String, Accepted> clients = Caffeine.newBuilder().maximumSize(MAX_CLIENTS)
+    private final Cache<String, Accepted> clients = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
+            .weigher((String hash, Accepted accepted) -> accepted.identity().cachedBytes())
             .expireAfterWrite(MAX_AGE).executor(Runnable::run).build();
 
     /** Notes the directory's answer. The token of an application is left out: it is valid only for some routes. */

@@ -10,10 +10,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 
 /** Saves reading and decrypting an access key for each request; see {@link Identity#isReusable}. Thread-safe. */
 public final class RecentKeys {
-    private static final long MAX_KEYS = 10_000;
+    private static final long MAX_BYTES = 5 << 20;  // about 10,000 keys
 
     private final Function<String, Optional<AccessKeys.Key>> source;
-    private final Cache<String, AccessKeys.Key> keys = Caffeine.newBuilder().maximumSize(MAX_KEYS)
+    private final Cache<String, AccessKeys.Key> keys = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
+            .weigher((String id, AccessKeys.Key key) -> key.identity().cachedBytes())
             .expireAfterWrite(Identity.REUSE).executor(Runnable::run).build();
 
     /** {@code source} finds an access key by its id. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -148,6 +149,19 @@ class TreeRoutesTest extends TwoPeople {
                 .hasSize(6).doesNotHaveDuplicates();
         ids.forEach((name, id) -> assertThat(bob.property(name.replace("/", ""), "oc:id")).isEqualTo(id));
         assertThat(bob.list(teamFolder, TAG)).containsOnlyKeys("own");
+    }
+
+    @Test
+    void a_share_tries_only_five_names() {
+        store(ada, "Docs/file");
+        share("Docs/", "read");
+        for (int taken = 0; taken < 5; taken++) {
+            String name = bob.list("", TAG).keySet().stream().filter(key -> key.startsWith("Docs"))
+                    .max(Comparator.comparingInt(String::length)).orElseThrow();
+            store(bob, name + "own");
+        }
+
+        assertThat(bob.list("", TAG).keySet()).filteredOn(name -> name.startsWith("Docs")).hasSize(5);
     }
 
     @Test
