@@ -24,6 +24,8 @@ public final class DesktopProtocol {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{3,127}");
     private static final int GUID_BYTES = 16;
     private static final int STAT_BYTES = 16;
+    private static final int ID_LINE_BYTES = 129;
+    private static final int MESSAGE_BYTES = 4_096;  // a member may explain an error
 
     /** The data of a reply to STAT, in bytes. A negative capacity means that there is no limit. */
     public record Stat(long capacity, long used) {
@@ -54,6 +56,15 @@ public final class DesktopProtocol {
         return new UUID(bytes.getLong(), bytes.getLong());
     }
 
+    /** Returns the most data that the reply to a command of this type may have. */
+    public static int maxReplyBytes(DesktopFrame.Type type) {
+        return switch (type) {
+            case GET -> DesktopFrame.MAX_DATA_BYTES;
+            case LIST -> IDS_PER_PAGE * ID_LINE_BYTES;
+            case PUT, DELETE, PING, STAT, ADDRESSES -> MESSAGE_BYTES;
+        };
+    }
+
     /** Whether a piece may have this id. Such an id is safe as a file name. */
     public static boolean isId(String text) {
         return ID.matcher(text).matches();
@@ -64,8 +75,9 @@ public final class DesktopProtocol {
         return String.join("\n", ids).getBytes(US_ASCII);
     }
 
+    /** Returns the lines of a reply to LIST, but at most one more than {@link #IDS_PER_PAGE}. */
     public static List<String> readPage(byte[] data) {
-        return new String(data, US_ASCII).lines().toList();
+        return new String(data, US_ASCII).lines().limit(IDS_PER_PAGE + 1).toList();
     }
 
     /** Returns the value that a member pins: the SHA-256 of the SubjectPublicKeyInfo, as in RFC 7469 §2.4. */

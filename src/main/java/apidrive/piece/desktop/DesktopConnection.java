@@ -137,7 +137,7 @@ final class DesktopConnection {
 
     private void readReply(InputStream in) throws IOException {
         DesktopFrame.Header header = DesktopFrame.Header.read(in);
-        pending.beginReply();
+        pending.beginReply(header);
         pending.complete(header.readRest(in));
     }
 

@@ -25,6 +25,7 @@ import apidrive.common.wire.DesktopProtocol;
 public final class DesktopTls {
     private static final String SELF_SIGNED = "self-signed";
     private static final String CONFIGURED = "configured";
+    private static final int CACHED_SESSIONS = 16;  // members stay connected, and a stranger's session can be large
 
     private final SSLContext context;
 
@@ -37,6 +38,7 @@ public final class DesktopTls {
         this.context = SSLContext.getInstance("TLS");
         KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, configured));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);
+        context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
     }
 
     /** Returns a server socket on top of an accepted one. The first read performs the TLS handshake. */

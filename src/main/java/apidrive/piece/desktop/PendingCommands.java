@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.common.wire.DesktopFrame;
+import apidrive.common.wire.DesktopProtocol;
 
 /**
  * The unanswered commands of one connection, in the order in which they were sent. A member works on one command at a
@@ -59,10 +60,13 @@ final class PendingCommands {
         }
     }
 
-    /** Records that the header of a reply has arrived. Throws if no command waits for one. */
-    synchronized void beginReply() throws ProtocolException {
-        if (commands.isEmpty()) {
+    /** Records that the header of a reply has arrived. Throws if no command waits for one of its type and size. */
+    synchronized void beginReply(DesktopFrame.Header header) throws ProtocolException {
+        if (commands.stream().noneMatch(command -> command.type == header.type())) {
             throw new ProtocolException("it sent a reply without a command");
+        }
+        if (header.dataLength() > DesktopProtocol.maxReplyBytes(header.type())) {
+            throw new ProtocolException("its reply to " + header.type() + " is too long");
         }
         isReadingPayload = true;
         lastProgress = System.nanoTime();

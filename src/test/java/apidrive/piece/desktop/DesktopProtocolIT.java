@@ -124,7 +124,8 @@ class DesktopProtocolIT {
     @ParameterizedTest
     @ValueSource(strings = {"00 01 04000000 00000000 'bbbb'", "02 01 04000000 00000000 'aaaa'",
         "00 00 04000000 00000000 'aaaa'", "09 01 04000000 00000000", "00 ff 04000000 00000000",
-        "00 01 00010000 00000000", "00 01 ffffffff 00000000", "00 01 04000000 01001000", "00 01 04000000 00000080"})
+        "00 01 00010000 00000000", "00 01 ffffffff 00000000", "00 01 04000000 01001000", "00 01 04000000 00000080",
+        "05 01 00000000 00100000"})
     void disconnects_a_member_whose_reply_is_wrong_or_too_large(String reply) throws IOException {
         Wire wire = start(PATIENT).send(STAT_REPLY);
         CompletableFuture<DesktopFrame> waiting = call(command(GET, "aaaa"));
@@ -137,6 +138,11 @@ class DesktopProtocolIT {
     @Test
     void disconnects_a_member_that_sends_a_reply_without_a_command() throws IOException {
         start(PATIENT).send(STAT_REPLY + "00 01 04000000 00001000").expectReset();
+    }
+
+    @Test
+    void disconnects_a_member_that_announces_more_data_than_its_reply_needs() throws IOException {
+        start(PATIENT).send("04 01 00000000 00001000").expectReset();
     }
 
     @Test
