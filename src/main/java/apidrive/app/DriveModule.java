@@ -54,7 +54,7 @@ import apidrive.directory.log.ChangeFeed;
 import apidrive.directory.log.FoldJob;
 import apidrive.directory.log.LogSearch;
 import apidrive.directory.news.NewsMailJob;
-import apidrive.directory.owner.PublicLimit;
+import apidrive.directory.owner.ChangeLimits;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
@@ -133,7 +133,8 @@ final class DriveModule implements AutoCloseable {
         this.responder = objects.responder();
         Function<Database, Directory> directoryOn = tables -> new Directory(tables,
                 () -> context.directory().connection().identity().id(), context.clock(),
-                config.directory().restoreWindow(), network::requireUniqueIdentity, new PublicLimit(objects.owners()));
+                config.directory().restoreWindow(), network::requireUniqueIdentity,
+                new ChangeLimits(objects.owners()));
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity =

@@ -34,10 +34,15 @@ public final class Transactions {
         void on(Change source, Change target) throws SQLException;
     }
 
-    /** Runs last in each change of a public space, and throws QUOTA_EXCEEDED if its caller has stored too much. */
+    /** The limits of those who pay for stored bytes. Methods throw QUOTA_EXCEEDED if one has stored too much. */
     @FunctionalInterface
     public interface OwnerCheck {
+        /** Runs last in each change of a public space. */
         void on(Change change, Action action) throws SQLException;
+
+        /** Runs before the transaction in which a space gets files from another. May wait, and throw BUSY. */
+        default void beforeTransferTo(String space) {
+        }
     }
 
     private final Database database;
@@ -116,6 +121,7 @@ public final class Transactions {
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
         admit(caller);
+        ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
         inTransaction(connection -> {
             writeBudget.requireShortWait(owner);

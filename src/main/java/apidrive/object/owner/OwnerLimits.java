@@ -66,6 +66,11 @@ public final class OwnerLimits {
         }
     }
 
+    /** Checks a move to a space like an upload, because the bytes count against that space once they are deleted. */
+    public void admitTransfer(Owner space) {
+        deleted.requireAllowed(space);
+    }
+
     /**
      * Begins an upload to a private space. The running uploads of one client there share its {@code room}, or else its
      * whole {@code quota}, because each of them may replace another file. The quota is read only if it is needed.

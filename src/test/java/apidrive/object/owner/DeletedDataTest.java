@@ -128,6 +128,23 @@ class DeletedDataTest {
     }
 
     @Test
+    void a_space_whose_uploads_are_refused_gets_no_files_by_a_move() {
+        TestClient giver = account("giver", MIB);
+        TestClient taker = account("taker", MIB);
+        TestFiles.share(taker, "taker/", "With", "giver", "Rights", List.of("see", "read", "add"));
+        giver.put(FILES + "giver/file", random(100_000)).is(201);
+        node.directory().execute("""
+                INSERT INTO directory.deletion_pause VALUES (gen_random_uuid(), 'backup', now() + '1 hour');
+                INSERT INTO directory.pending_release (due_at, pin, payer, size)
+                VALUES (now() + '2 days', gen_random_uuid(), 'space taker', 2e7)""");
+        await().until(() -> taker.put(FILES + "taker/probe", random(100_000)).text().contains("deletions pause"));
+
+        Reply move = giver.post(FILES + "giver/file?move=file&space=taker", "");
+
+        assertThat(move.is(507).text()).contains("deletions pause");
+    }
+
+    @Test
     void an_object_that_became_a_file_counts_as_deleted_until_its_release() {
         TestClient eve = from(11).with("Apidrive-Secret", "s".repeat(48));
         String location = eve.put("/api/drive/object?lifetime=PT1H", random(100_000)).is(201).header("Location");

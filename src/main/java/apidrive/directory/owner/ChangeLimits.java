@@ -8,8 +8,13 @@ import apidrive.directory.Change;
 import apidrive.directory.Transactions;
 import apidrive.object.owner.OwnerLimits;
 
-/** Applies the limits of owners to changes of public spaces. A final deletion is never refused. */
-public record PublicLimit(OwnerLimits limits) implements Transactions.OwnerCheck {
+/** Applies the limits of owners to changes of public spaces, and to moves. A final deletion is never refused. */
+public record ChangeLimits(OwnerLimits limits) implements Transactions.OwnerCheck {
+    @Override
+    public void beforeTransferTo(String space) {
+        limits.admitTransfer(Owner.ofSpace(space));
+    }
+
     @Override
     public void on(Change change, Action action) throws SQLException {
         Owner owner = change.caller().owner();
