@@ -68,7 +68,8 @@ public final class ProblemAnswers {
             }
             return of(NOT_READY.because("the database cannot be used now", Outage.RETRY), request);
         }
-        Optional<SqlFailure> lostRace = SqlFailure.findIn(thrown).filter(SqlFailure::isWorthRetrying);
+        Optional<SqlFailure> lostRace = SqlFailure.findIn(thrown)
+                .filter(failure -> failure.isWorthRetrying() || failure.is(SqlFailure.LOCK_NOT_AVAILABLE));
         if (lostRace.isPresent()) {
             LOG.warn("request refused: {}", lostRace.get().getMessage());
             return of(Problem.BUSY.because("other requests are changing the same thing; try again"), request);

@@ -40,6 +40,8 @@ public final class Members {
             INSERT INTO directory.membership (member, group_id, role) VALUES (?, ?, ?)
                 ON CONFLICT (member, group_id) DO UPDATE SET role = excluded.role""";
     private static final String DELETE = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
+    /** A manager can add any person, and could keep that person locked by waiting for a slow change of its own. */
+    private static final String LIMIT_WAIT = "SET LOCAL lock_timeout = '400ms'";
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
 
     /** A person in a group. */
@@ -119,6 +121,9 @@ public final class Members {
             Spaces.lockForRevocation(connection, member.id());
         }
         Accounts.lock(connection, memberName);
+        if (actor.session().isPresent() && !actor.isAdministrator()) {
+            Sql.run(connection, LIMIT_WAIT);
+        }
         Optional<GroupRole> old = role(connection, group, member.id());
         if (role.isPresent()) {
             Sql.run(connection, SET, member.id(), group.id(), role.get().text());

@@ -17,6 +17,9 @@ import apidrive.directory.share.Shares;
  * Moves the shares in a {@link MovedTree} if the mover may share in the target, and ends them otherwise. The mover
  * becomes their creator, like that of a new share in the target. They keep their origins and get the mover's,
  * so a reset of any of these accounts suspends them.
+ *
+ * <p>The statements look up each row by its key. A join would take quadratic time for shares that have just arrived,
+ * because the statistics of PostgreSQL know none in their space.
  */
 final class MovedShares {
     private static final int ROWS = 3;  // of one share: right, share and origin
@@ -26,17 +29,22 @@ final class MovedShares {
      */
     private static final String LOCK_ACCOUNTS = MovedTree.WITH_MOVED + """
             SELECT FROM directory.account WHERE account = ANY (ARRAY(
-                   SELECT found.account FROM moved, LATERAL (
-                          SELECT origin.account FROM directory.share JOIN directory.origin USING (space)
-                           WHERE space = source AND entry = old AND origin.share = share.id OFFSET 0) AS found))
+                   SELECT DISTINCT account FROM moved,
+                          LATERAL (SELECT id FROM directory.share
+                                    WHERE space = source AND entry = old OFFSET 0) AS shared,
+                          LATERAL (SELECT account FROM directory.origin WHERE target = shared.id OFFSET 0) AS found))
              ORDER BY account FOR NO KEY UPDATE""";
     /** Waits for downloads that are being counted. Skips suspended shares, open buckets, and the target's owner. */
     private static final String COPY = MovedTree.WITH_MOVED + """
             , surviving AS (
-                SELECT target, moved.entry AS shared, found.* FROM moved, LATERAL (
-                       SELECT * FROM directory.right JOIN directory.share USING (space, entry, subject)
+                SELECT target, moved.entry AS shared, granted.*, found.* FROM moved, LATERAL (
+                       SELECT * FROM directory.right
                         WHERE space = source AND entry = old AND subject NOT IN (?, 'bucket')
-                          AND (may_see OR may_add) AND (ends_at IS NULL OR ends_at > now()) FOR UPDATE) AS found),
+                          AND (may_see OR may_add) AND (ends_at IS NULL OR ends_at > now()) FOR UPDATE) AS granted,
+                       LATERAL (SELECT id, created_at, secret, password, max_downloads, downloads, sent
+                                  FROM directory.share
+                                 WHERE space = source AND entry = old AND subject = granted.subject
+                                   FOR UPDATE) AS found),
             rights AS (
                 INSERT INTO directory.right (space, entry, subject, is_recursive, may_see, may_read, may_add,
                                              may_change, may_delete, ends_at)

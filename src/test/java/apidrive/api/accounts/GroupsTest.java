@@ -11,14 +11,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.share.Share;
 import apidrive.testing.Reply;
@@ -73,6 +78,19 @@ class GroupsTest {
         List<SyncApp> both = List.of(manager, editor);
         assertThat(TestClient.concurrently(2, n -> both.get(n).browser().delete(member(both.get(n))).status()))
                 .containsExactlyInAnyOrder(204, 409);
+    }
+
+    @Test
+    void a_manager_that_holds_its_own_account_cannot_keep_a_member_locked() throws SQLException {
+        try (Connection slowChange = node.directory().superuser().getConnection()) {
+            slowChange.setAutoCommit(false);
+            Sql.run(slowChange, "SELECT FROM directory.account WHERE name = ? FOR NO KEY UPDATE", manager.name());
+
+            assertThat(CompletableFuture.supplyAsync(() -> manager.browser().delete(member(editor)).status()))
+                    .succeedsWithin(Duration.ofSeconds(15)).isEqualTo(503);
+        }
+
+        manager.browser().delete(member(editor)).is(204);
     }
 
     @Test
