@@ -29,7 +29,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
-import apidrive.directory.owner.PublicLimit;
+import apidrive.directory.owner.ChangeLimits;
 import apidrive.directory.owner.StrangersRemoval;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
@@ -59,7 +59,7 @@ class SharedSpaceTest {
     private final Database runner = new Database(database.runner());
     private volatile Instant now = Instant.parse("2026-01-01T12:00:00Z");
     private final Directory directory = new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO,
-            () -> { }, new PublicLimit(new OwnerLimits(new StrangersShare(Optional.of(10), () -> true, any -> false,
+            () -> { }, new ChangeLimits(new OwnerLimits(new StrangersShare(Optional.of(10), () -> true, any -> false,
                     () -> 1L << 40), null, new OwnerUsage(runner), null, () -> true)));
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);

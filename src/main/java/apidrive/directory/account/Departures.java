@@ -14,7 +14,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.SpacePurge;
 import apidrive.directory.Spaces;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.right.GroupRole;
 
 /**
@@ -175,7 +174,7 @@ public final class Departures {
         Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
         if (leaver.isDistrusted()) {
             revocation.endEverything(true);
-            Exposures.endWithAppointees(connection, person, Origins.lockAccount(connection, actor), actor);
+            Exposures.endWithAppointees(connection, person, actor);
         } else {
             revocation.endCredentials();
         }

@@ -1,5 +1,7 @@
 package apidrive.directory.account;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,6 +11,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Suspension;
 
 /**
@@ -97,6 +100,21 @@ public final class Exposures {
         end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
         Suspension.ofAppointees(connection, sponsor.id(), issuer);
         Sql.run(connection, LIMIT_TOKENS, sponsor.name());
+    }
+
+    /**
+     * Ends the access for an administrator's request, and spares that administrator. Throws FORBIDDEN if the request
+     * would suspend its own token, because it is unknown who has that.
+     */
+    static void endWithAppointees(Connection connection, Account sponsor, Audit.Actor actor) throws SQLException {
+        Origins.lockAccount(connection, actor);
+        Optional<UUID> issuer = Origins.personBehind(connection, actor);
+        boolean hadAccess = actor.hasAccess(connection);
+        endWithAppointees(connection, sponsor, issuer, actor);
+        if (issuer.isEmpty() && hadAccess && !actor.hasAccess(connection)) {
+            throw FORBIDDEN.because("this would suspend the token or link that you use, so nothing was changed; sign "
+                    + "in with your own account, or with a link from 'apidrive admin-link'");
+        }
     }
 
     /**

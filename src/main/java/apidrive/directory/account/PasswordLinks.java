@@ -70,7 +70,7 @@ public final class PasswordLinks {
                     throw MALFORMED.because("a group has no password");
                 }
                 Audit.recordSuccess(connection, actor, "lock-out", account.name());
-                Exposures.endWithAppointees(connection, account, Origins.lockAccount(connection, actor), actor);
+                Exposures.endWithAppointees(connection, account, actor);
                 return Optional.empty();
             }
             if (!locksOut) {
@@ -83,7 +83,7 @@ public final class PasswordLinks {
                 Audit.recordSuccess(connection, actor, "lock-out", account.name());
                 new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
                 SecondFactors.delete(connection, account.id());
-                Exposures.endWithAppointees(connection, account, creator, actor);  // also if it has been demoted
+                Exposures.endWithAppointees(connection, account, actor);  // also if it has been demoted
             }
             Accounts.deleteLinks(connection, account.id());
             if (locksOut && LdapAccounts.includes(connection, account.id())) {

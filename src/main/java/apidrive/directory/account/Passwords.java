@@ -200,7 +200,7 @@ public final class Passwords {
         String hash = hash(password);
         return new PriorityTransaction(database, owner.isAdministrator()).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
-            Optional<UUID> issuer = Origins.creator(connection, link.id());
+            Optional<UUID> issuer = Origins.holder(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw PasswordLinks.ended();
             }

@@ -41,8 +41,11 @@ public final class Origins {
             UPDATE directory.account AS person
                SET sponsors = ARRAY(SELECT DISTINCT unnest(person.sponsors || sponsor.sponsors || sponsor.name))
               FROM directory.account AS sponsor WHERE person.account = ? AND sponsor.account = ?""";
-    private static final String CREATOR =
-            "SELECT account FROM directory.origin WHERE token = ? AND account IS NOT NULL";
+    private static final String HOLDER = """
+            SELECT token_holder FROM directory.origin
+             WHERE token = COALESCE(?::uuid, (SELECT credential FROM directory.session WHERE id = ?::uuid))
+               AND token_holder = account""";
+    private static final String SET_HOLDER = "UPDATE directory.origin SET token_holder = ?::uuid WHERE token = ?";
     private static final String DELETE =
             "DELETE FROM directory.origin WHERE kind = ? AND target = ? AND space IS NOT DISTINCT FROM ?::integer";
     /** The origin of a session has the credential that opened it, or none. */
@@ -75,10 +78,11 @@ public final class Origins {
                                           credential_kind, credential_name, created_at, first_space)
             SELECT kind, target, given.new, account, actor, client, needs_review, credential, credential_kind,
                    credential_name, created_at, COALESCE(first_space, given.old)
-              FROM (SELECT ?::integer, ?::integer) AS given (old, new), directory.origin AS earlier
-             WHERE space = given.old AND share = ANY (?) AND NOT EXISTS (
-                   SELECT FROM directory.origin
-                    WHERE space = given.new AND share = earlier.share
+              FROM (SELECT ?::integer, ?::integer) AS given (old, new), unnest(?::uuid[]) AS moved (id),
+                   LATERAL (SELECT * FROM directory.origin WHERE target = moved.id OFFSET 0) AS earlier
+             WHERE space = given.old AND kind = 'share' AND NOT EXISTS (
+                   SELECT FROM (SELECT * FROM directory.origin WHERE target = moved.id OFFSET 0) AS later
+                    WHERE space = given.new
                       AND (account, credential) IS NOT DISTINCT FROM (earlier.account, earlier.credential))""";
     private static final String INSERT_FIRST_EMAIL = """
             INSERT INTO directory.origin (kind, target, account, actor, client, needs_review, credential_kind,
@@ -149,6 +153,9 @@ public final class Origins {
         if (!isAllowed) {
             throw FORBIDDEN.because("you no longer have the right to do this");
         }
+        if (kind == OriginKind.TOKEN) {
+            Sql.run(connection, SET_HOLDER, personBehind(connection, actor).orElse(null), target.id());
+        }
         return account;
     }
 
@@ -199,9 +206,18 @@ public final class Origins {
         }
     }
 
-    /** Returns the account that created a token of the drive or a password link; empty if no account did. */
-    public static Optional<UUID> creator(Connection connection, UUID token) throws SQLException {
-        return Sql.first(connection, CREATOR, row -> row.getObject(1, UUID.class), token);
+    /**
+     * Returns the account that has received a token of the drive or a password link; empty if that is unknown. An
+     * account that keeps one in a review answers for it, but need not be the one that uses it.
+     */
+    public static Optional<UUID> holder(Connection connection, UUID token) throws SQLException {
+        return Sql.first(connection, HOLDER, row -> row.getObject(1, UUID.class), token, null);
+    }
+
+    /** Returns the actor's account, or the {@link #holder} of its token. */
+    public static Optional<UUID> personBehind(Connection connection, Audit.Actor actor) throws SQLException {
+        return actor.account().isPresent() ? actor.account() : Sql.first(connection, HOLDER,
+                row -> row.getObject(1, UUID.class), actor.credential().orElse(null), actor.session().orElse(null));
     }
 
     /** Records that a reset of {@code sponsor} must suspend any administrator's rights of {@code person}. */

@@ -48,7 +48,8 @@ public final class Reviews {
     private static final String LOCK = WAITING + "AND (? OR number = ANY (?)) ORDER BY number FOR UPDATE OF origin";
     /** The person now vouches for the thing, so it no longer keeps an ended credential in their list. */
     private static final String KEEP = """
-            UPDATE directory.origin SET needs_review = false, account = ?, credential = NULL WHERE number = ANY (?)""";
+            UPDATE directory.origin SET needs_review = false, account = ?, credential = NULL, token_holder = NULL
+             WHERE number = ANY (?)""";
     private static final String PEOPLE = "SELECT person FROM directory.origin WHERE number = ANY (?)";
     private static final String SHARES =
             "SELECT share FROM directory.origin WHERE number = ANY (?) AND kind = 'share'";

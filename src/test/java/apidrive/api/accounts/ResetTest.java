@@ -438,6 +438,36 @@ class ResetTest {
         assertThat(robbed.status("GET", "/api/admin/accounts")).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"link", "token", "token-of-token"})
+    void an_accomplice_is_not_spared_for_keeping_what_starts_the_reset(String means) {
+        String linkOfRobbed = "/api/admin/accounts/robbed-" + means + "/password-link";
+        TestClient accomplice = appoint(inviteAdministrator("robbed-" + means), "accomplice-" + means);
+        TestClient honest = inviteAdministrator("honest-" + means);
+        TestClient token = newToken(honest);
+        String link = tokenOf(honest.ok("POST", linkOfRobbed));
+        accomplice.ok("PUT", "/api/admin/accounts/honest-" + means, "IsAdministrator", false);
+        accomplice.ok("POST", REVIEW + "/keep", "IsAll", true);
+
+        assertThat(token.json("POST", linkOfRobbed + "?lockOut=true").is(403).text()).contains("your own account");
+        TestClient robbed = use(means.equals("link") ? link
+                : tokenOf((means.equals("token") ? token : newToken(token)).ok("POST", linkOfRobbed)));
+
+        assertThat(accomplice.status("GET", "/api/admin/accounts")).isEqualTo(403);
+        // Otherwise the administrators of other tests would see these items.
+        List.of(robbed, accomplice).forEach(one -> one.ok("POST", REVIEW + "/keep", "IsAll", true));
+    }
+
+    @Test
+    void an_appointee_that_resets_its_sponsor_with_its_own_token_stays_an_administrator() {
+        TestClient colleague = appoint(inviteAdministrator("founder"), "founders-colleague");
+
+        use(tokenOf(newToken(newToken(colleague))
+                .ok("POST", "/api/admin/accounts/founder/password-link?lockOut=true")));
+
+        assertThat(colleague.status("GET", "/api/admin/accounts")).isEqualTo(200);
+    }
+
     @Test
     void creating_the_robbed_account_again_hides_no_administrator() {
         TestClient accomplice = appoint(inviteAdministrator("quin"), "quin-accomplice");
