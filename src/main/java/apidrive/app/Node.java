@@ -321,10 +321,10 @@ public final class Node implements AutoCloseable {
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         List<Filter> all = new ArrayList<>();
-        all.add(new SlowClientFilter(context.config(), traffic.addresses()));
+        all.add(new SlowClientFilter(context.config(), traffic.addresses(), protocols::ownRoute));
         all.add(new RequestScope());
         all.add(new AbortedResponseFilter(protocols::refusal));
-        all.add(new HostFilter(context.config(), traffic.addresses()));
+        all.add(new HostFilter(context.config(), traffic.addresses(), protocols));
         all.add(new ExactPathFilter(protocols));
         all.add(wipedDisk);
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));

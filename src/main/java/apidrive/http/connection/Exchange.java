@@ -21,7 +21,6 @@ import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Route;
-import apidrive.http.route.RouteTable;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -80,10 +79,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private ProblemException cancellation;
     private volatile boolean isShed;
 
-    Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
+    Exchange(Shared shared, Route row, HttpServletRequest request, HttpServletResponse response, FilterChain route)
             throws IOException {
         this.shared = shared;
-        this.row = RouteTable.ofBothPaths(request);
+        this.row = row;
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());

@@ -14,10 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
 import apidrive.http.limit.ClientAddresses;
+import apidrive.http.route.Route;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
@@ -50,10 +52,13 @@ public final class SlowClientFilter implements Filter {
     private final ExecutorService discarder =
             Executors.newSingleThreadExecutor(task -> thread(task, "apidrive-request-discarder"));
     private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final Function<HttpServletRequest, Route> rows;
     private final Exchange.Shared shared;
     private final LoadShedder shedder;
 
-    public SlowClientFilter(NodeConfig config, ClientAddresses addresses) {
+    /** {@code rows} returns the row that chooses the threads of a request, and must not wait. */
+    public SlowClientFilter(NodeConfig config, ClientAddresses addresses, Function<HttpServletRequest, Route> rows) {
+        this.rows = rows;
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
                 new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory()), discarder,
                 ConcurrentHashMap.newKeySet());
@@ -78,7 +83,8 @@ public final class SlowClientFilter implements Filter {
             chain.doFilter(received, response);
             return;
         }
-        new Exchange(shared, (HttpServletRequest) received, (HttpServletResponse) response, chain).start();
+        HttpServletRequest request = (HttpServletRequest) received;
+        new Exchange(shared, rows.apply(request), request, (HttpServletResponse) response, chain).start();
     }
 
     /** Ends the requests that outlasted the container's graceful shutdown, and all threads. */

@@ -33,20 +33,22 @@ public final class HostFilter extends HttpFilter {
     private final transient List<String> ownNames;
     private final transient List<String> domains;
     private final transient ClientAddresses addresses;
+    private final transient ProtocolFilter protocols;
 
-    public HostFilter(NodeConfig config, ClientAddresses addresses) {
+    public HostFilter(NodeConfig config, ClientAddresses addresses, ProtocolFilter protocols) {
         this.isOnLoopback = config.serve().host().equalsIgnoreCase(LOCALHOST) || isLoopback(config.serve().host());
         this.ownNames = Stream.of(config.url(), config.publicUrl())
                 .map(url -> url.getHost().toLowerCase(Locale.ROOT)).toList();
         this.domains = Stream.concat(Stream.of(LOCALHOST), config.protocols().domains().keySet().stream()).toList();
         this.addresses = addresses;
+        this.protocols = protocols;
     }
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (!isOnLoopback || isKnown(request.getServerName()) || !isLoopback(request.getLocalAddr())
-                || isFromProxy(request) || RouteTable.of(request).threads() == Route.Threads.PEER) {
+                || isFromProxy(request) || protocols.route(request).threads() == Route.Threads.PEER) {
             chain.doFilter(request, response);
         } else {
             ProblemAnswers.refusal(FORBIDDEN.because("this server does not know the host name in the request. Use "

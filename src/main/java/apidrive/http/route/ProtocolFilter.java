@@ -85,6 +85,15 @@ public final class ProtocolFilter extends HttpFilter {
                 .orElseGet(() -> RouteTable.of(request));
     }
 
+    /**
+     * Returns the row that chooses the threads of a request. Unlike {@link #route}, it is {@link RouteTable#UNKNOWN}
+     * if a protocol gets the request, or if its decoded and its literal path have different rows.
+     */
+    public Route ownRoute(HttpServletRequest request) {
+        Route route = RouteTable.ofBothPaths(request);
+        return route == RouteTable.UNKNOWN || match(request).isEmpty() ? route : RouteTable.UNKNOWN;
+    }
+
     /** Returns a refusal in the format of the protocol that gets the request, or else of the native API. */
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
         return match(request).map(match -> match.protocol().refusal(cause, request))

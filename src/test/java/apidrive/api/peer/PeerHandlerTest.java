@@ -44,6 +44,7 @@ import apidrive.http.RequestMetrics;
 import apidrive.http.connection.SlowClientFilter;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Dispatcher;
+import apidrive.http.route.RouteTable;
 import apidrive.testing.TestClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.servlet.DispatcherType;
@@ -90,7 +91,7 @@ class PeerHandlerTest {
     private record BehindNodeFilter(PeerHandler handler, SlowClientFilter filter) implements Filter {
         BehindNodeFilter(PeerHandler handler) {
             this(handler, new SlowClientFilter(ConfigReader.read(Settings.of(new Properties(), Map.of())),
-                    new ClientAddresses(List.of())));
+                    new ClientAddresses(List.of()), RouteTable::ofBothPaths));
         }
 
         @Override

@@ -12,7 +12,6 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import apidrive.testing.TestThreads;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,7 +117,7 @@ class FairnessIT {
         }
 
         int turns = 3 * Runtime.getRuntime().availableProcessors();
-        await().until(() -> threadsIn("Turn.awaitNext") > 0 || turns >= flood.size());
+        await().until(() -> !TestThreads.in("Turn.awaitNext").isEmpty() || turns >= flood.size());
         signInListAndUpload(HOME);
     }
 
@@ -137,7 +137,7 @@ class FairnessIT {
             socket.getOutputStream().write(chunks);
         }
 
-        assertThat(threadsIn("RequestBody.discard")).isLessThan(2);
+        assertThat(TestThreads.in("RequestBody.discard")).hasSizeLessThan(2);
     }
 
     @Test
@@ -244,11 +244,6 @@ class FairnessIT {
         List<byte[]> ballast = new ArrayList<>(Stream.generate(() -> new byte[10_000]).limit(bytes / 10_000).toList());
         System.gc();
         return ballast;
-    }
-
-    private static long threadsIn(String method) {
-        return Thread.getAllStackTraces().values().stream().filter(stack -> Arrays.toString(stack).contains(method))
-                .count();
     }
 
     private static Connection lock(String sql) throws SQLException {

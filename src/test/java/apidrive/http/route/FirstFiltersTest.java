@@ -5,16 +5,22 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.storeObject;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
 import apidrive.legacy.sos.Raw;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import java.io.IOException;
+import java.net.Socket;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
+import apidrive.testing.TestThreads;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,6 +105,22 @@ class FirstFiltersTest {
         assertThat(get("/api/drive/slots", "www.example.org\r\nX-Forwarded-For: 192.0.2.1"))
                 .startsWith("HTTP/1.1 200 ");
         assertThat(get("/api/peer/ping", "seed.example.org:" + port)).doesNotContain("APIDRIVE_URL");
+    }
+
+    /** On a thread of the container, a download would not wait for its client, and so fill the heap. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/peer/x", "/api/drive/chunk/x", "/health/live"})
+    void an_s3_key_that_looks_like_a_route_runs_on_a_thread_for_clients(String key) throws Exception {
+        try (Connection lock = node.directory().superuser().getConnection();
+                Socket socket = new Socket("127.0.0.1", port)) {
+            lock.setAutoCommit(false);
+            Sql.run(lock, "LOCK TABLE directory.open_bucket");
+
+            socket.getOutputStream().write(request(key, "bucket.s3.example.org").getBytes(US_ASCII));
+
+            assertThat(await().until(() -> TestThreads.in("S3Protocol"), threads -> !threads.isEmpty()))
+                    .extracting(Thread::getName).containsOnly("apidrive-request");
+        }
     }
 
     @Test
