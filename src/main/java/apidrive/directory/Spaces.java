@@ -289,8 +289,13 @@ public final class Spaces {
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
         for (String name : Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account)) {
-            SpaceLock.acquire(connection, name, true);
+            stopChanges(connection, name);
         }
+    }
+
+    /** Waits for the running changes of a space, and stops all others until the transaction ends. */
+    public static void stopChanges(Connection connection, String space) throws SQLException {
+        SpaceLock.acquire(connection, space, true);
     }
 
     /** Returns how many bytes a new version of this file, which need not exist, may have. */

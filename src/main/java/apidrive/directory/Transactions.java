@@ -14,6 +14,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
+import apidrive.directory.connection.ConnectionShares;
 import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -94,7 +95,7 @@ public final class Transactions {
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         String owner = caller.owner().id();
         AtomicInteger attempts = new AtomicInteger();
-        return inTransaction(connection -> {
+        return inTransaction(path.space(), connection -> {
             writeBudget.requireShortWait(owner);
             boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
             SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -123,7 +124,7 @@ public final class Transactions {
         admit(caller);
         ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
-        inTransaction(connection -> {
+        inTransaction(to.space(), connection -> {
             writeBudget.requireShortWait(owner);
             requireAccess(connection, from, to, caller);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
@@ -147,8 +148,9 @@ public final class Transactions {
         });
     }
 
-    private <T> T inTransaction(Database.Work<T> work) {
-        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
+    private <T> T inTransaction(String space, Database.Work<T> work) {
+        return LockedVersions.explainRefusal(() ->
+                ConnectionShares.changeSpace(space, () -> database.inTransaction(work)));
     }
 
     /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */

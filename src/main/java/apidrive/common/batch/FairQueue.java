@@ -35,13 +35,15 @@ public final class FairQueue {
     /** A request for a place. */
     public final class Ticket {
         private final Optional<Client> client;
+        private final boolean hasShare;
         private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
         private Share<Ticket> address;
         private Share<Ticket> credential;
         private boolean isEvicted;
 
-        private Ticket(Optional<Client> client) {
+        private Ticket(Optional<Client> client, boolean hasShare) {
             this.client = client;
+            this.hasShare = hasShare;
         }
 
         /** Completes with true when the ticket gets a place, and with false if the queue overflows. */
@@ -96,8 +98,13 @@ public final class FairQueue {
 
     /** Asks for a place. The caller must release the ticket. Without a client, only the total limit applies. */
     public Ticket enter(Optional<Client> client) {
-        return enter(new Ticket(client), client.map(Client::address).orElse(""),
+        return enter(new Ticket(client, client.isPresent()), client.map(Client::address).orElse(""),
                 client.map(Client::credential).orElse(""));
+    }
+
+    /** Asks for a place for a job. All jobs together have the share of one client. The caller must release it. */
+    public Ticket enterAsJob() {
+        return enter(new Ticket(Optional.empty(), true), "jobs", "");
     }
 
     /**
@@ -105,7 +112,7 @@ public final class FairQueue {
      * caller must release the ticket.
      */
     public Ticket enter(String address) {
-        return enter(new Ticket(Optional.empty()), address, "");
+        return enter(new Ticket(Optional.empty(), false), address, "");
     }
 
     /**
@@ -172,7 +179,7 @@ public final class FairQueue {
         long staysFree = maxRunning - running.size() - 1;
         long forAddress = running.size() > ticket.address.places() ? maxPerAddress / 2 : maxPerAddress;
         long forCredential = forAddress * CREDENTIAL_FACTOR / ADDRESS_FACTOR;
-        return staysFree >= 0 && (ticket.client.isEmpty()
+        return staysFree >= 0 && (!ticket.hasShare
                 || ticket.address.mayGrow(Math.min(forAddress, ADDRESS_FACTOR * staysFree))
                 && ticket.credential.mayGrow(Math.min(forCredential, CREDENTIAL_FACTOR * staysFree)));
     }

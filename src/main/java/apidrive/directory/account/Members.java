@@ -117,11 +117,14 @@ public final class Members {
         if (seen.equals(role)) {
             return;
         }
-        if (isLower(role, seen)) {
+        boolean isByManager = actor.session().isPresent() && !actor.isAdministrator();
+        if (isLower(role, seen) && isByManager) {
+            Spaces.stopChanges(connection, group.name());  // a manager must not stop the person's other spaces
+        } else if (isLower(role, seen)) {
             Spaces.lockForRevocation(connection, member.id());
         }
         Accounts.lock(connection, memberName);
-        if (actor.session().isPresent() && !actor.isAdministrator()) {
+        if (isByManager) {
             Sql.run(connection, LIMIT_WAIT);
         }
         Optional<GroupRole> old = role(connection, group, member.id());

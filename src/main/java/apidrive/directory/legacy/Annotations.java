@@ -56,7 +56,8 @@ public final class Annotations {
     private static final String DETACH =
             "DELETE FROM directory.entry_tag WHERE space = ? AND entry = ? AND tag <> ALL (?)";
     private static final String ATTACH = """
-            INSERT INTO directory.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
+            INSERT INTO directory.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[])
+                ON CONFLICT DO NOTHING""";
     private static final String TAGS =
             "SELECT tag FROM directory.tag WHERE space = ? AND tag > ? ORDER BY tag LIMIT ?";
     private static final String FIND = "SELECT tag FROM directory.tag WHERE space = ? AND tag = ?";

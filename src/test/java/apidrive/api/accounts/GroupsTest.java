@@ -94,6 +94,18 @@ class GroupsTest {
     }
 
     @Test
+    void a_manager_locks_no_other_space_of_a_member_that_it_removes() throws SQLException {
+        try (Connection upload = node.directory().superuser().getConnection()) {
+            upload.setAutoCommit(false);
+            Sql.run(upload, "SELECT pg_advisory_xact_lock_shared(('x' || encode(sha256(?::text::bytea), 'hex'))"
+                    + "::bit(64)::bigint)", editor.name());
+
+            assertThat(CompletableFuture.supplyAsync(() -> manager.browser().delete(member(editor)).status()))
+                    .succeedsWithin(Duration.ofSeconds(15)).isEqualTo(204);
+        }
+    }
+
+    @Test
     void neither_an_app_password_nor_a_stranger_changes_members() {
         SyncApp outsider = SyncApp.invite(admin, "outsider");
 

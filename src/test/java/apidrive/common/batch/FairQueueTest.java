@@ -18,6 +18,15 @@ class FairQueueTest {
     private final Set<String> cancelled = new HashSet<>();
 
     @Test
+    void all_jobs_together_have_the_share_of_one_client() {
+        FairQueue places = new FairQueue(9, FairQueue.UNLIMITED);
+
+        IntStream.range(0, 9).forEach(job -> places.enterAsJob());
+
+        assertThat(places.running()).isEqualTo(6);
+    }
+
+    @Test
     void an_address_gets_three_quarters_whatever_credentials_it_invents() {
         FairQueue large = new FairQueue(32, 100);
 

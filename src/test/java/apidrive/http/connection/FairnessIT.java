@@ -102,6 +102,21 @@ class FairnessIT {
     }
 
     @Test
+    void writers_from_many_addresses_that_wait_for_one_space_leave_a_connection() throws Exception {
+        try (Connection lock = lock(LOCK_SPACE)) {
+            for (int number = 0; number < 20; number++) {
+                flood.add(send("203.0.113." + number, eve, "MKCOL /dav/eve/crowd" + number, 0, ""));
+            }
+            await().until(() -> TestThreads.in("Transactions.changeAlone").size() == flood.size());
+
+            signInListAndUpload(HOME);
+            lock.rollback();
+        }
+
+        assertThat(statuses()).containsOnly(201);
+    }
+
+    @Test
     void listings_that_have_waited_for_their_body_take_turns_again() throws IOException {
         String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
         String body = "<propfind xmlns='DAV:'><prop>" + "<a/>".repeat(490) + "</prop></propfind>";

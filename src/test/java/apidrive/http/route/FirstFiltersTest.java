@@ -114,7 +114,7 @@ class FirstFiltersTest {
         try (Connection lock = node.directory().superuser().getConnection();
                 Socket socket = new Socket("127.0.0.1", port)) {
             lock.setAutoCommit(false);
-            Sql.run(lock, "LOCK TABLE directory.open_bucket");
+            Sql.run(lock, "LOCK TABLE directory.bucket_name");
 
             socket.getOutputStream().write(request(key, "bucket.s3.example.org").getBytes(US_ASCII));
 
