@@ -2,27 +2,30 @@ package apidrive.object;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
+
+import apidrive.common.batch.Client;
+import apidrive.common.batch.FairQueue;
 
 /**
  * Compresses through buffers outside the heap. Up to Java 21, no garbage is collected while zlib works on an array
  * (JEP 423), so parallel uploads could cause an OutOfMemoryError. There is one pair of buffers for each processor,
- * which also leaves processor time to other requests. Thread-safe.
+ * which also leaves processor time to other requests. Addresses take turns. Thread-safe.
  */
 final class DeflateBuffers {
     /** The largest input of one call. */
     static final int BYTES = 64 << 10;
 
     private static final int PAIRS = Runtime.getRuntime().availableProcessors();
-    private static final BlockingQueue<DeflateBuffers> FREE =
-            new ArrayBlockingQueue<>(PAIRS, true, Stream.generate(DeflateBuffers::new).limit(PAIRS).toList());
+    private static final FairQueue TURNS = new FairQueue(PAIRS, FairQueue.UNLIMITED);
+    private static final Queue<DeflateBuffers> FREE =
+            new ConcurrentLinkedQueue<>(Stream.generate(DeflateBuffers::new).limit(PAIRS).toList());
 
     private final ByteBuffer input = ByteBuffer.allocateDirect(BYTES);
     private final ByteBuffer output = ByteBuffer.allocateDirect(BYTES);
@@ -31,8 +34,10 @@ final class DeflateBuffers {
     }
 
     /** Passes the first {@code length} bytes to the deflater, and returns all output that it has so far. */
-    static List<byte[]> deflate(Deflater deflater, byte[] plain, int length) throws InterruptedIOException {
-        DeflateBuffers buffers = take();
+    static List<byte[]> deflate(Deflater deflater, byte[] plain, int length) {
+        FairQueue.Ticket turn = TURNS.enter(Client.current().map(Client::address).orElse(""));
+        turn.admitted().join();  // soon, because the other callers only compute
+        DeflateBuffers buffers = FREE.remove();
         try {
             deflater.setInput(buffers.input.clear().put(plain, 0, length).flip());
             List<byte[]> parts = new ArrayList<>();
@@ -45,15 +50,7 @@ final class DeflateBuffers {
             return parts;
         } finally {
             FREE.add(buffers);
-        }
-    }
-
-    private static DeflateBuffers take() throws InterruptedIOException {
-        try {
-            return FREE.take();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node is stopping");
+            turn.release();
         }
     }
 }
