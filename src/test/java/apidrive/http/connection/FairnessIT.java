@@ -11,13 +11,14 @@ import java.net.Socket;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
@@ -217,11 +218,15 @@ class FairnessIT {
 
     @Test
     void when_the_heap_is_nearly_full_only_the_busiest_address_loses_its_requests() throws Exception {
-        List<byte[]> ballast = fillHeap();
+        List<byte[]> ballast = new ArrayList<>();
+        fillHeap(ballast);
         try (Connection lock = lock("LOCK TABLE directory.dead_properties");
                 Socket other = send(HOME, eve + "\r\nDepth: 0", "PROPFIND /dav/eve/", 0, "")) {
             flood(40, "192.0.2.7", eve + "\r\nDepth: 0", number -> "PROPFIND /dav/eve/", "");
-            await().until(this::hasAnyAnswer);
+            await().pollInterval(Duration.ofSeconds(1)).until(() -> {
+                fillHeap(ballast);  // again, as the objects of earlier tests become garbage
+                return hasAnyAnswer();
+            });
             ballast.clear();
             lock.rollback();
 
@@ -252,13 +257,12 @@ class FairnessIT {
     }
 
     /** Leaves 15 percent free. */
-    private static List<byte[]> fillHeap() {
+    private static void fillHeap(List<byte[]> ballast) {
         System.gc();
         Runtime java = Runtime.getRuntime();
         long bytes = java.maxMemory() * 85 / 100 - (java.totalMemory() - java.freeMemory());
-        List<byte[]> ballast = new ArrayList<>(Stream.generate(() -> new byte[10_000]).limit(bytes / 10_000).toList());
+        LongStream.range(0, bytes / 10_000).forEach(number -> ballast.add(new byte[10_000]));
         System.gc();
-        return ballast;
     }
 
     private static Connection lock(String sql) throws SQLException {
