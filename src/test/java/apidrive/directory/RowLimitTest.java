@@ -34,6 +34,7 @@ import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.legacy.Annotations;
 import apidrive.directory.log.FoldJob;
+import apidrive.directory.log.VisibleLog;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -163,24 +164,25 @@ class RowLimitTest {
     @ParameterizedTest
     @ValueSource(strings = {"account 00000000-0000-0000-0000-000000000001", "everybody", "address 192.0.2.1/32"})
     void a_space_gives_one_recipient_at_most_a_thousand_shares(String subject) {
-        database.execute("""
-                WITH folders AS (
-                    INSERT INTO directory.entry (space, parent, key, stored_at, created_at)
-                    SELECT space, entry, number || '/', now(), now()
-                      FROM directory.entry, generate_series(1, 1000) AS number WHERE key = 'bucket/'
-                    RETURNING space, entry),
-                rights AS (
-                    INSERT INTO directory.right
-                           (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
-                    SELECT space, entry, '%s', true, true, true, false, false, false FROM folders
-                    RETURNING space, entry, subject)
-                INSERT INTO directory.share (space, entry, subject, id, created_at)
-                SELECT *, gen_random_uuid(), now() FROM rights""".formatted(subject));
+        addShares(1_000, subject);
         Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
         Rights see = new Rights(Set.of(Right.SEE));
 
         assertRefused(() -> shares.create(new Shares.Grant(path("bucket/"), see, Optional.empty()), subject, ada));
         shares.create(new Shares.Grant(path("bucket/1/"), see, Optional.empty()), subject, ada);
+    }
+
+    @Test
+    void hifadhi_may_have_more_public_files_and_they_open_no_log() {
+        addShares(1_001, "everybody");
+        database.execute("UPDATE directory.space SET name = 'hifadhi' WHERE name = 'ada'");
+        int space = (int) database.number("SELECT space FROM directory.space WHERE name = 'hifadhi'");
+        Caller guest = new Caller("everybody", "192.0.2.1/32", false, Optional.empty(), Optional.empty(), List.of());
+
+        runner.run(connection -> {
+            Shares.requireFewEnough(connection, space, List.of("everybody"));
+            assertThat(VisibleLog.of(connection, "hifadhi", guest)).isEmpty();
+        });
     }
 
     @Test
@@ -485,5 +487,21 @@ class RowLimitTest {
 
     private static FilePath path(String path) {
         return FilePath.parse("ada", path);
+    }
+
+    private void addShares(int count, String subject) {
+        database.execute("""
+                WITH folders AS (
+                    INSERT INTO directory.entry (space, parent, key, stored_at, created_at)
+                    SELECT space, entry, number || '/', now(), now()
+                      FROM directory.entry, generate_series(1, %d) AS number WHERE key = 'bucket/'
+                    RETURNING space, entry),
+                rights AS (
+                    INSERT INTO directory.right
+                           (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
+                    SELECT space, entry, '%s', true, true, true, false, false, false FROM folders
+                    RETURNING space, entry, subject)
+                INSERT INTO directory.share (space, entry, subject, id, created_at)
+                SELECT *, gen_random_uuid(), now() FROM rights""".formatted(count, subject));
     }
 }
