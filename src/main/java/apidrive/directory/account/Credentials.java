@@ -51,6 +51,7 @@ public final class Credentials {
             """;
     private static final String LOCK = "SELECT name " + REVOCABLE + "FOR UPDATE";
     private static final String DELETE = "DELETE " + REVOCABLE + "RETURNING name, administers";
+    private static final String CONSUME = "DELETE FROM directory.credential WHERE id = ? AND NOT is_suspended";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
     /** Locks the account, and makes its running requests check their credentials again. */
     private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
@@ -208,9 +209,9 @@ public final class Credentials {
         return NOT_FOUND.because("there is no token " + id);
     }
 
-    /** Deletes a link; returns false if another request has used it meanwhile. */
+    /** Deletes a link; returns false if it was used or suspended meanwhile. */
     static boolean consume(Connection connection, Credential link) throws SQLException {
-        return delete(connection, link.identity().account(), link.id()).isPresent();
+        return Sql.run(connection, CONSUME, link.id()) > 0;
     }
 
     void deleteExpired() {

@@ -611,6 +611,26 @@ class ResetTest {
     }
 
     @Test
+    void a_password_link_that_waits_behind_the_reset_of_its_creator_sets_no_password() throws SQLException {
+        TestClient thief = inviteAdministrator("linker");
+        TestClient honest = inviteAdministrator("linkers-colleague");
+        String link = tokenOf(thief.ok("POST", "/api/admin/accounts/linkers-colleague/password-link"));
+
+        try (Connection lock = node.database().owner().getConnection()) {
+            lock.setAutoCommit(false);
+            Sql.run(lock, "SELECT FROM directory.account WHERE name = 'linker' FOR UPDATE");
+            startWaiting(1, () -> honest.ok("POST", "/api/admin/accounts/linker/password-link?lockOut=true"));
+            CompletableFuture<Integer> late = startWaiting(2, () ->
+                    stranger.json("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD).status());
+            lock.rollback();
+
+            assertThat(late.join()).isEqualTo(401);
+        }
+
+        honest.get("/api/admin/accounts").is(200);
+    }
+
+    @Test
     void a_reset_that_waits_for_its_own_space_holds_up_no_group() throws SQLException {
         TestClient vera = invite(admin, "vera");
         createLink(vera, group("a-team", "vera") + "/");
