@@ -32,6 +32,9 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
 
     private static final String BEGIN = "SELECT pg_backend_pid(), CASE WHEN ? THEN pg_advisory_xact_lock(?, 0) END";
+    /** A reset counts from its end, because an intruder can delay it, and begin a sign-in or a rewind meanwhile. */
+    private static final String DATE_RESETS =
+            "UPDATE directory.account SET reset_at = GREATEST(reset_at, clock_timestamp()) WHERE reset_at = now()";
     private static final String CANCEL_OPPONENTS = """
             WITH RECURSIVE chain (blocker, waits_for) AS (
                 SELECT pid, pid FROM unnest(pg_blocking_pids(?)) AS pid
@@ -61,7 +64,9 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
             CountDownLatch ended = new CountDownLatch(1);
             Threads.start("deadlock-check", () -> winDeadlocks(backend, ended));
             try {
-                return work.on(connection);
+                T result = work.on(connection);
+                Sql.run(connection, DATE_RESETS);
+                return result;
             } finally {
                 ended.countDown();
             }

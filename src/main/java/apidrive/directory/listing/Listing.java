@@ -34,7 +34,7 @@ public final class Listing {
              WHERE space = ? AND entry = ? AND version < ? AND %s
              ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
 
-    /** {@code reset_at} is the start of a transaction, which may have committed minutes later. */
+    /** {@code reset_at} is set in a transaction, which may have committed minutes later. */
     private static final String ANY_RESET = """
             SELECT FROM directory.account WHERE reset_at > now() - ?::interval - interval '10 minutes' LIMIT 1""";
 

@@ -87,7 +87,7 @@ public final class Suspension {
                 SELECT FROM directory.origin AS given
                  WHERE given.kind = 'member' AND given.needs_review AND given.person = me.account
                    AND given.space IN (origin.space, origin.first_space))""".formatted(Origins.MANAGES));
-    private static final String LOCK_FORMER_MEMBERS = """
+    private static final String LOCK_PEOPLE = """
             SELECT person, space FROM directory.origin JOIN directory.account ON account.account = person
              WHERE number = ANY (?) ORDER BY person FOR NO KEY UPDATE OF account""";
     private static final String IS_DISABLED = "SELECT FROM directory.account WHERE account = ? AND is_disabled";
@@ -239,9 +239,13 @@ public final class Suspension {
     /** Suspends the things that a statement marks. Locks and returns the people who lose their role by that. */
     private static List<FormerMember> apply(Connection connection, String mark, Object... values) throws SQLException {
         List<Effects.Row> rows = Sql.rows(connection, mark, Effects.Row::of, values);
+        List<Effects.Row> emails = rows.stream().filter(row -> row.kind() == OriginKind.EMAIL).toList();
+        if (!emails.isEmpty()) {  // first, so that the next statement sees a link that is just being mailed
+            Sql.run(connection, LOCK_PEOPLE, Sql.array(connection, "bigint", emails, Effects.Row::number));
+        }
         Effects.SUSPEND.apply(connection, rows);
         List<Effects.Row> roles = rows.stream().filter(row -> row.kind() == OriginKind.ROLE).toList();
-        return roles.isEmpty() ? List.of() : Sql.rows(connection, LOCK_FORMER_MEMBERS,
+        return roles.isEmpty() ? List.of() : Sql.rows(connection, LOCK_PEOPLE,
                 row -> new FormerMember(row.getObject(1, UUID.class), row.getInt(2)),
                 Sql.array(connection, "bigint", roles, Effects.Row::number));
     }

@@ -24,9 +24,11 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +42,8 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
@@ -628,6 +632,30 @@ class ResetTest {
         }
 
         honest.get("/api/admin/accounts").is(200);
+    }
+
+    @Test
+    void a_slow_reset_covers_the_mailed_links_and_sign_ins_of_its_whole_time() throws SQLException {
+        invite(admin, "mailed");
+        inviteAdministrator("mailer").ok("PUT", "/api/admin/accounts/mailed", "Email", "a@example.org");
+        Instant during;
+
+        try (Connection mail = node.database().owner().getConnection()) {
+            mail.setAutoCommit(false);
+            UUID account = Sql.first(mail, "SELECT account FROM directory.account WHERE name = 'mailed' "
+                    + "FOR NO KEY UPDATE", row -> row.getObject(1, UUID.class)).orElseThrow();
+            CompletableFuture<TestClient> reset = startWaiting(1, () -> reset("mailer"));
+            during = node.now();
+            TokenText link = Credentials.create(mail, new Credential.Draft(Optional.of(account), Credential.Kind.LINK,
+                    Credential.MAILED_LINK, false, Optional.of(during.plusSeconds(3_600))));
+            mail.commit();
+            reset.join();
+
+            stranger.json("POST", "/api/drive/password-link", "Token", link.text(), "Password", NEW).is(401);
+        }
+
+        assertThat(node.database().texts("SELECT name FROM directory.account WHERE reset_at > '"
+                + during.minusSeconds(1) + "'")).contains("mailer");
     }
 
     @Test
