@@ -111,18 +111,12 @@ public final class Bulkhead {
         Duration maxWait = client.map(Client::maxWait).filter(wait -> isForTransfers || wait.compareTo(MAX_WAIT) > 0)
                 .orElse(MAX_WAIT);
         long start = System.nanoTime();
-        try {
-            while (System.nanoTime() - start < maxWait.toNanos() && client.filter(Client::isGone).isEmpty()
-                    && !ticket.awaitBriefly()) {
-                if (isForTransfers) {
-                    queue.evictSlowClients();
-                }
+        return ticket.awaitWhile(() -> {
+            long waited = System.nanoTime() - start;
+            if (isForTransfers && waited >= FairQueue.CHECK_INTERVAL.toNanos()) {
+                queue.evictSlowClients();
             }
-        } catch (InterruptedException e) {
-            ticket.release();
-            Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", retryAfter, e);
-        }
-        return ticket.admitted().getNow(false);
+            return waited < maxWait.toNanos() && client.filter(Client::isGone).isEmpty();
+        });
     }
 }

@@ -1,5 +1,6 @@
 package apidrive.common.batch;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
 
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Hands out a limited number of places without blocking. Of the places that the others do not use, an address gets
@@ -31,6 +33,7 @@ public final class FairQueue {
     private static final long ADDRESS_FACTOR = 3;
     private static final long CREDENTIAL_FACTOR = 2;
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(3);  // a few lost packets
+    private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** A request for a place. */
     public final class Ticket {
@@ -51,14 +54,23 @@ public final class FairQueue {
             return admitted;
         }
 
-        /** Waits for at most {@link #CHECK_INTERVAL}; returns whether {@link #admitted} is complete. */
-        public boolean awaitBriefly() throws InterruptedException {
-            try {
-                admitted.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                return true;
-            } catch (TimeoutException | ExecutionException e) {
-                return false;
+        /**
+         * Waits for the place; returns whether the ticket has it. Asks {@code mayWait} before the wait, and after each
+         * {@link #CHECK_INTERVAL}. If the thread is interrupted, releases the ticket and throws BUSY.
+         */
+        public boolean awaitWhile(BooleanSupplier mayWait) {
+            while (!admitted.isDone() && mayWait.getAsBoolean()) {
+                try {
+                    admitted.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException | ExecutionException e) {
+                    continue;
+                } catch (InterruptedException e) {
+                    release();
+                    Thread.currentThread().interrupt();
+                    throw BUSY.because("the node is stopping", RETRY, e);
+                }
             }
+            return admitted.getNow(false);
         }
 
         /** Frees the place, or leaves the queue; does nothing the second time. */

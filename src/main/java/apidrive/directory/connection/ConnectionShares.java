@@ -89,15 +89,10 @@ public final class ConnectionShares {
     /** Without a client, the wait has no limit. */
     private static void await(FairQueue.Ticket ticket, BooleanSupplier isUp, Optional<Client> client) {
         long start = System.nanoTime();
-        try {
-            do {
-                if (client.isPresent() && mustGiveUp(client.get(), System.nanoTime() - start)) {
-                    throw BUSY.because("too many requests are waiting for the database", RETRY);
-                }
-            } while (isUp.getAsBoolean() && !ticket.awaitBriefly());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", RETRY, e);
+        BooleanSupplier mustGiveUp = () -> client.isPresent() && mustGiveUp(client.get(), System.nanoTime() - start);
+        ticket.awaitWhile(() -> isUp.getAsBoolean() && !mustGiveUp.getAsBoolean());
+        if (mustGiveUp.getAsBoolean()) {
+            throw BUSY.because("too many requests are waiting for the database", RETRY);
         }
     }
 }

@@ -13,7 +13,7 @@ interface BodyOwner extends Client {
     void awaitEvent() throws InterruptedIOException;
 
     /** Makes a route that has computed for a while wait for its next {@link Turn}. Does nothing under the lock. */
-    void shareProcessors() throws InterruptedIOException;
+    void shareProcessors();
 
     /** Whether the route runs on a thread of the node, and so may wait for the client. */
     boolean mayBlock();

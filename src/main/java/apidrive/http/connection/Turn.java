@@ -1,6 +1,5 @@
 package apidrive.http.connection;
 
-import java.io.InterruptedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -61,22 +60,14 @@ final class Turn {
     }
 
     /** Waits behind the client's other requests for a further turn, or until the client is gone. */
-    void awaitNext(Client client) throws InterruptedIOException {
+    void awaitNext(Client client) {
         end();
         FairQueue.Ticket next = furtherTurns.enter(Optional.of(client));
-        try {
-            while (!next.awaitBriefly()) {
-                if (client.isGone()) {
-                    next.release();
-                    return;
-                }
-            }
-        } catch (InterruptedException e) {
+        if (next.awaitWhile(() -> !client.isGone())) {
+            hold(next, FURTHER_LENGTH);
+        } else {
             next.release();
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node is stopping");
         }
-        hold(next, FURTHER_LENGTH);
     }
 
     private void hold(FairQueue.Ticket admitted, Duration length) {
