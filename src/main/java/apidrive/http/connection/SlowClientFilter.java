@@ -3,11 +3,6 @@ package apidrive.http.connection;
 import static apidrive.common.problem.Problem.NOT_READY;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,12 +34,7 @@ public final class SlowClientFilter implements Filter {
     /** The attribute of each request that has reached this filter. */
     public static final String REACHED = "apidrive.reached";
     private static final Logger LOG = LoggerFactory.getLogger(SlowClientFilter.class);
-    /** The memory for all exchanges that wait, except those that a bulkhead limits. */
-    private static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
     private static final long STOP_SECONDS = 2;
-
-    private record Idle(Exchange exchange, long bytes, Duration lag) {
-    }
 
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> thread(task, "apidrive-request"));
     private final ScheduledExecutorService timer =
@@ -108,28 +98,9 @@ public final class SlowClientFilter implements Filter {
         try {
             shared.open().forEach(Exchange::checkTimeouts);
             shared.workers().evictSlowClients();
-            limitMemory();
             shedder.check();
         } catch (RuntimeException | Error e) {  // an exception would stop the timer
             LOG.error("checking for slow clients failed", e);
-        }
-    }
-
-    /** Cancels the requests whose buffers exceed the limit: the slowest of the addresses that use the most. */
-    private void limitMemory() {
-        List<Idle> fastestFirst = shared.open().stream().map(each -> new Idle(each, each.idleBytes(), each.lag()))
-                .filter(idle -> idle.bytes() > 0).sorted(Comparator.comparing(Idle::lag)).toList();
-        Map<String, Long> bytesByAddress = new HashMap<>();
-        Map<Idle, Long> ranks = new HashMap<>();
-        for (Idle idle : fastestFirst) {
-            ranks.put(idle, bytesByAddress.merge(idle.exchange().address(), idle.bytes(), Long::sum));
-        }
-        long bytes = 0;
-        for (Idle idle : fastestFirst.stream().sorted(Comparator.comparing(ranks::get)).toList()) {
-            bytes += idle.bytes();
-            if (bytes > MAX_IDLE_BYTES) {
-                idle.exchange().cancel(Workers.busy());
-            }
         }
     }
 
