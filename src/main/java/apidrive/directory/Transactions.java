@@ -14,7 +14,6 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
-import apidrive.directory.connection.ConnectionShares;
 import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -149,8 +148,7 @@ public final class Transactions {
     }
 
     private <T> T inTransaction(String space, Database.Work<T> work) {
-        return LockedVersions.explainRefusal(() ->
-                ConnectionShares.changeSpace(space, () -> database.inTransaction(work)));
+        return LockedVersions.explainRefusal(() -> database.waitingFor(space).inTransaction(work));
     }
 
     /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */

@@ -56,6 +56,11 @@ public final class Database {
     /** Runs each work with its connection, possibly after a wait. */
     public interface Limit {
         <T> T run(Supplier<T> work);
+
+        /** Returns the limit for {@link Database#waitingFor}. */
+        default Limit waitingFor(String lock) {
+            return this;
+        }
     }
 
     private final Connections connections;
@@ -84,6 +89,11 @@ public final class Database {
 
     public Database withLimit(Limit next) {
         return new Database(connections, next, beforeCommit, listener);
+    }
+
+    /** Returns this database for work that may wait long for a lock. Its limit may give all such work one share. */
+    public Database waitingFor(String lock) {
+        return withLimit(limit.waitingFor(lock));
     }
 
     /**

@@ -24,19 +24,26 @@ public final class SqlFailure extends RuntimeException {
     private static final String IDLE_IN_TRANSACTION = "25P03";
 
     private final String sqlState;
+    private final boolean hadConnection;
 
     public SqlFailure(SQLException cause) {
-        this(cause, sqlStateOf(cause));
+        this(cause, true);
     }
 
-    private SqlFailure(SQLException cause, String sqlState) {
+    private SqlFailure(SQLException cause, boolean hadConnection) {
         super(firstLine(cause), withoutValues(cause));
-        this.sqlState = sqlState;
+        this.sqlState = hadConnection ? sqlStateOf(cause) : CONNECTION_EXCEPTION;
+        this.hadConnection = hadConnection;
     }
 
     /** A failure to get a connection. It has SQLSTATE 08000, regardless of what the pool reports. */
-    static SqlFailure noConnection(SQLException cause) {
-        return new SqlFailure(cause, CONNECTION_EXCEPTION);
+    public static SqlFailure noConnection(SQLException cause) {
+        return new SqlFailure(cause, false);
+    }
+
+    /** False after {@link #noConnection}, when nothing was sent. The SQLSTATE alone does not prove that. */
+    public boolean hadConnection() {
+        return hadConnection;
     }
 
     /** Whether the SQLSTATE is this one. */

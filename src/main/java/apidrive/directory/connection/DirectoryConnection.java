@@ -9,8 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
+import apidrive.common.batch.Client;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -52,8 +52,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private final DirectorySource source;
     private final DirectoryCheck check;
     private final ServerConnections connections;
-    private final Database database =
-            Database.of(this::open).withLimit(this::runInShare).withListener(UnconfirmedReads::recordEnd);
+    private final Database database;
     private final ScheduledExecutorService timer =
             Executors.newScheduledThreadPool(2, Threads.named("apidrive-directory"));
     private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
@@ -68,6 +67,8 @@ public final class DirectoryConnection implements AutoCloseable {
         this.source = source;
         this.check = check;
         this.connections = new ServerConnections(source::open);
+        this.database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd)
+                .withLimit(new ConnectionShares.Limit(source::shares, this::isUp, false));
     }
 
     /** Returns after the first check, whatever its result: a node serves chunks without the directory. */
@@ -85,6 +86,11 @@ public final class DirectoryConnection implements AutoCloseable {
     /** The database. While it does not answer, a call waits up to 5 seconds, or 20 if the nodes can fail over. */
     public Database database() {
         return database;
+    }
+
+    /** The {@link #database} for jobs, which together get only a share of its connections. */
+    Database databaseForJobs() {
+        return database.withLimit(new ConnectionShares.Limit(source::shares, this::isUp, true));
     }
 
     /**
@@ -152,10 +158,6 @@ public final class DirectoryConnection implements AutoCloseable {
         timer.shutdownNow();
     }
 
-    private <T> T runInShare(Supplier<T> work) {
-        return source.shares().run(this::isUp, work);
-    }
-
     /** No statement has run before this returns, so it can wait out a failover. */
     private Connection open() throws SQLException {
         long deadline = deadline();
@@ -169,12 +171,17 @@ public final class DirectoryConnection implements AutoCloseable {
                 }
                 connection.close();
             } catch (SQLException e) {
-                if (source.failover() != Failover.POSSIBLE || System.nanoTime() - deadline > 0
-                        || !Threads.sleep(FAILOVER_POLL)) {
+                if (!mayRetry(deadline) || !Threads.sleep(FAILOVER_POLL)) {
                     throw e;
                 }
             }
         }
+    }
+
+    /** While the directory is up, the pool is only busy, and a step without a timeout goes on waiting. */
+    private boolean mayRetry(long deadline) {
+        return source.failover() == Failover.POSSIBLE && System.nanoTime() - deadline < 0
+                || Client.HAS_NO_TIMEOUT.get() && isUp() && !timer.isShutdown();
     }
 
     private Optional<Server> synchronousServer(Passed passed) {

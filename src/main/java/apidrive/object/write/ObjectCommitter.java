@@ -44,6 +44,9 @@ public interface ObjectCommitter<T> {
      * protocol's own exceptions, and bugs: a client that can cause one must not keep its bytes.
      */
     private static boolean hasEnded(Throwable failure) {
+        if (failure instanceof SqlFailure sql && !sql.hadConnection()) {
+            return true;
+        }
         boolean isAnswered = !(failure instanceof ProblemException refused)
                 || refused.problem().isRefusal() || refused.problem() == Problem.BUSY;
         return isAnswered && !SqlFailure.isUnavailable(failure);

@@ -20,7 +20,7 @@ class ConnectionSharesTest {
 
     @Test
     void work_that_needs_a_second_connection_does_not_wait() {
-        assertThat(run(() -> true, () -> shares.run(() -> true, () -> "inner"))).isEqualTo("inner");
+        assertThat(run(() -> true, () -> limit(() -> true).run(() -> "inner"))).isEqualTo("inner");
     }
 
     @Test
@@ -38,12 +38,12 @@ class ConnectionSharesTest {
             return true;
         };
         Runnable cleanUp = () -> client.serve(() -> {
-            Client.runWithoutTimeout(() -> shares.run(isUp, () -> order.add("step")));
+            Client.runWithoutTimeout(() -> limit(isUp).run(() -> order.add("step")));
             isWaiting.countDown();
             return null;
         });
 
-        client.serve(() -> shares.run(() -> true, () -> {
+        client.serve(() -> limit(() -> true).run(() -> {
             CompletableFuture<Void> step = CompletableFuture.runAsync(cleanUp);
             Uninterruptibles.awaitUninterruptibly(isWaiting);
             order.add("holder");
@@ -54,6 +54,10 @@ class ConnectionSharesTest {
     }
 
     private String run(BooleanSupplier isUp, Supplier<String> work) {
-        return client.serve(() -> shares.run(isUp, work));
+        return client.serve(() -> limit(isUp).run(work));
+    }
+
+    private ConnectionShares.Limit limit(BooleanSupplier isUp) {
+        return new ConnectionShares.Limit(() -> shares, isUp, false);
     }
 }

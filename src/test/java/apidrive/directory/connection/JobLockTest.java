@@ -4,20 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Optional;
 
-import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.member.NodeKey;
-import apidrive.common.config.KeyRing;
 import apidrive.common.problem.ProblemException;
-import apidrive.common.sql.Database;
-import apidrive.common.sql.Migrations;
-import apidrive.common.sql.Schema;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.secret.MasterKey;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,10 +26,7 @@ class JobLockTest {
 
     @BeforeEach
     void connect() {
-        DirectorySource source = new SameDatabase();
-        directory = new DirectoryConnection(source, new DirectoryCheck(source, firstNode,
-                new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))));
-        directory.start();
+        directory = new SameDatabase(database, database.runner(), new ConnectionShares(8)).connect(firstNode);
         first = new JobLock(directory, firstNode);
         second = new JobLock(directory, newId());
         first.step(Instant.now());
@@ -94,62 +82,5 @@ class JobLockTest {
 
     private static NodeId newId() {
         return NodeKey.generate(new SecureRandom()).id();
-    }
-
-    private final class SameDatabase implements DirectorySource {
-        @Override
-        public boolean awaitIdle() {
-            return true;
-        }
-
-        @Override
-        public Failover failover() {
-            return Failover.EXTERNAL;
-        }
-
-        @Override
-        public void compareWithDumps(Database directory) {
-            // there are none
-        }
-
-        @Override
-        public boolean find(Optional<DirectoryState> last) {
-            return false;
-        }
-
-        @Override
-        public boolean mayCreate() {
-            return true;
-        }
-
-        @Override
-        public Connection open() throws SQLException {
-            return database.runner().getConnection();
-        }
-
-        @Override
-        public Connection openForCheck() throws SQLException {
-            return open();
-        }
-
-        @Override
-        public ConnectionShares shares() {
-            return new ConnectionShares(1);
-        }
-
-        @Override
-        public boolean isInNodeDatabase() {
-            return true;
-        }
-
-        @Override
-        public boolean isRemote() {
-            return false;
-        }
-
-        @Override
-        public int migrate() {
-            return Migrations.of(Schema.DIRECTORY).migrate(database.owner(), database.runner());
-        }
     }
 }
