@@ -121,11 +121,14 @@ public final class Transactions {
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
         admit(caller);
+        database.inTransactionByIndex(connection -> {
+            requireAccess(connection, from, to, caller);
+            return null;
+        });
         ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
         inTransaction(to.space(), connection -> {
             writeBudget.requireShortWait(owner);
-            requireAccess(connection, from, to, caller);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
@@ -151,7 +154,10 @@ public final class Transactions {
         return LockedVersions.explainRefusal(() -> database.waitingFor(space).inTransaction(work));
     }
 
-    /** Without this, a stranger to one space could hold its lock while waiting for the lock of the other. */
+    /**
+     * Without this, a stranger to one space could learn of its limits, or hold its lock while waiting for the lock of
+     * the other. The work checks the rights again under the locks.
+     */
     private static void requireAccess(Connection connection, FilePath from, FilePath to, Caller caller)
             throws SQLException {
         PathLookup.require(connection, from, caller);

@@ -142,6 +142,9 @@ class DeletedDataTest {
         Reply move = giver.post(FILES + "giver/file?move=file&space=taker", "");
 
         assertThat(move.is(507).text()).contains("deletions pause");
+        TestClient stranger = account("stranger", MIB);
+        stranger.put(FILES + "stranger/file", "x").is(201);
+        stranger.post(FILES + "stranger/file?move=file&space=taker", "").is(403);
     }
 
     @Test
