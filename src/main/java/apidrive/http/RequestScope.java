@@ -39,7 +39,7 @@ public final class RequestScope implements Filter {
             chain.doFilter(request, response);
         } finally {
             RELEASES.remove();
-            releases.forEach(Runnable::run);
+            releases.forEach(Client::runWithoutTimeout);
         }
     }
 }

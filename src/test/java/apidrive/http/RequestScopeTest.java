@@ -3,7 +3,10 @@ package apidrive.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.Client;
 import org.junit.jupiter.api.Test;
 
 class RequestScopeTest {
@@ -17,6 +20,16 @@ class RequestScopeTest {
         });
 
         assertThat(downloads.running()).isZero();
+    }
+
+    @Test
+    void a_release_may_wait_for_the_database_although_its_request_was_cancelled() throws Exception {
+        AtomicBoolean mayWait = new AtomicBoolean();
+
+        new RequestScope().doFilter(null, null, (request, response) ->
+                RequestScope.onEnd(() -> mayWait.set(Client.HAS_NO_TIMEOUT.get())));
+
+        assertThat(mayWait).isTrue();
     }
 
     @Test
