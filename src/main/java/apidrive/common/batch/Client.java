@@ -66,6 +66,10 @@ public interface Client {
      */
     void endTurn();
 
+    /** Makes a request that has computed for a while wait behind the client's others. Call it in long loops. */
+    default void shareProcessors() {
+    }
+
     /** Notes that the request holds a permit until it ends, which limits the memory of such requests. */
     void notePermit();
 
@@ -78,7 +82,7 @@ public interface Client {
     /** Whether the transfer was cancelled, or the connection is known to be closed. */
     boolean isGone();
 
-    /** Whether the node needs the memory of this request now. Never true if it may have changes to clean up. */
+    /** Whether the node needs the memory of this request now. Only true for requests that read. */
     default boolean mustStop() {
         return false;
     }

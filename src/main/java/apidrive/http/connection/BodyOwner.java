@@ -12,9 +12,6 @@ interface BodyOwner extends Client {
     /** Makes the route wait for the next {@link #update}. */
     void awaitEvent() throws InterruptedIOException;
 
-    /** Makes a route that has computed for a while wait for its next {@link Turn}. Does nothing under the lock. */
-    void shareProcessors();
-
     /** Whether the route runs on a thread of the node, and so may wait for the client. */
     boolean mayBlock();
 

@@ -1,0 +1,42 @@
+package apidrive.http.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import apidrive.common.batch.FairQueue;
+import apidrive.common.batch.FixedClient;
+import org.junit.jupiter.api.Test;
+
+class TurnTest {
+    private final FixedClient client = new FixedClient("a", "");
+    private final FairQueue first = new FairQueue(1, FairQueue.UNLIMITED);
+    private final FairQueue further = new FairQueue(1, FairQueue.UNLIMITED);
+
+    @Test
+    void a_route_that_has_used_its_time_slice_waits_for_a_further_turn() {
+        FairQueue.Ticket other = further.enter(Optional.of(client));
+        CompletableFuture<Void> route = CompletableFuture.runAsync(this::computeOneSlice);
+
+        await().until(() -> further.waiting() == 1 || route.isDone());
+
+        assertThat(route).isNotDone();
+        assertThat(first.running()).isZero();
+        other.release();
+        route.join();
+        assertThat(further.running()).isOne();
+    }
+
+    private void computeOneSlice() {
+        Turn turn = new Turn();
+        turn.begin(first.enter(Optional.of(client)), further);
+        for (int round = 0; round < 1_000_000_000; round++) {
+            if (turn.isSliceUsed()) {
+                turn.awaitNext(client);
+                return;
+            }
+        }
+    }
+}
