@@ -23,6 +23,7 @@ import apidrive.directory.VisibleHistory;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Subjects;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -36,15 +37,12 @@ import com.google.common.hash.Hashing;
  */
 public final class VisibleLog {
     private static final int PATHS_AT_A_TIME = 50;  // the longest takes 20 KB
-    /**
-     * By the number of each entry that is shared with the caller: since when. The public files and grants of Hifadhi
-     * are left out, because their number has no limit.
-     */
+    /** For each entry that is shared with the caller: since when. Shares without a limit are left out. */
     private static final String STARTS = """
             SELECT jsonb_object_agg(entry, created_at ORDER BY created_at DESC)
               FROM directory.share JOIN directory.right USING (space, entry, subject)
              WHERE subject = ANY (?) AND space = ? AND may_see AND (ends_at IS NULL OR ends_at > now())
-               AND (subject LIKE 'account %' OR ? <> 'hifadhi')""";
+               AND %s""".formatted(Subjects.HAS_SHARE_LIMIT);
     /** As text: PostgreSQL 13 returns a double, which the driver prints differently once a statement is prepared. */
     private static final String EACH_START =
             "SELECT key::bigint, extract(epoch FROM value::timestamptz)::text FROM jsonb_each_text(?::jsonb)";
@@ -104,7 +102,7 @@ public final class VisibleLog {
             return Optional.of(new VisibleLog(top, caller, Optional.empty()));
         }
         return Sql.first(connection, STARTS, row -> Optional.ofNullable(row.getString(1)),
-                account.subjects(connection), top.space(), space).orElseThrow()
+                account.subjects(connection), top.space()).orElseThrow()
                 .map(starts -> new VisibleLog(top, caller, Optional.of(starts)));
     }
 

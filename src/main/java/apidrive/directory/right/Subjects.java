@@ -14,6 +14,12 @@ public final class Subjects {
     public static final String ACCOUNTS = "accounts";
     /** The share of a bucket that is open to others. No caller has this subject. */
     public static final String BUCKET = "bucket";
+    /**
+     * An SQL condition on {@code subject} and {@code space}: whether the number of such shares has a limit. Each
+     * public file of Hifadhi is a share with everybody, and each grant one with an address, so these have none.
+     */
+    public static final String HAS_SHARE_LIMIT =
+            "(subject LIKE 'account %' OR space NOT IN (SELECT space FROM directory.space WHERE name = 'hifadhi'))";
     /** Marks a {@linkplain Caller#asGuest guest}. No right names it. */
     static final String GUEST = "guest";
     static final String LINK = "link ";

@@ -51,12 +51,9 @@ public final class Shares {
 
     /** From one space to one account, group or address. A recipient's search, feed and WebDAV visit each share. */
     private static final int MAX_PER_RECIPIENT = 1_000;
-    /** Each public file of Hifadhi is a share with everybody, and each grant one with an address. */
     private static final String TOO_MANY = """
-            SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject <> 'bucket'
-               AND (subject LIKE 'account %'
-                    OR space NOT IN (SELECT space FROM directory.space WHERE name = 'hifadhi'))
-             GROUP BY subject HAVING count(*) > ?""";
+            SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject <> 'bucket' AND %s
+             GROUP BY subject HAVING count(*) > ?""".formatted(Subjects.HAS_SHARE_LIMIT);
     /** Locks like {@link Origins#lockAccount}, so that a removal from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
             SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR NO KEY UPDATE""";
