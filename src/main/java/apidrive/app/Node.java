@@ -321,7 +321,7 @@ public final class Node implements AutoCloseable {
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         List<Filter> all = new ArrayList<>();
-        all.add(new SlowClientFilter(context.config(), traffic.addresses(), protocols::ownRoute));
+        all.add(new SlowClientFilter(context.config(), traffic.addresses(), protocols::routeForThreads));
         all.add(new RequestScope());
         all.add(new AbortedResponseFilter(protocols::refusal));
         all.add(new HostFilter(context.config(), traffic.addresses(), protocols));

@@ -8,15 +8,18 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import apidrive.common.net.HeaderMemory;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.ServletResponseWrapper;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +61,19 @@ final class Container {
                         String.join(" ", faults));
             }
         }
+    }
+
+    /** Estimates the heap that the container needs for a request and its connection. */
+    static long heapBytes(HttpServletRequest request) {
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");
+        long bytes = HeaderMemory.bytes(request.getRequestURI().length() + query.length(),
+                HeaderMemory.itemsOfUrl(query));
+        for (String name : Collections.list(request.getHeaderNames())) {
+            for (String value : Collections.list(request.getHeaders(name))) {
+                bytes += HeaderMemory.bytes(name.length() + value.length(), HeaderMemory.itemsOfField(name, value));
+            }
+        }
+        return Math.max(HeaderMemory.CONNECTION_BYTES, bytes);
     }
 
     /** Returns one sentence for each function that does not work with these classes of Tomcat. */

@@ -5,8 +5,6 @@ import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +12,6 @@ import java.util.concurrent.Executor;
 
 import apidrive.common.batch.Client;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.net.HeaderMemory;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
@@ -86,7 +83,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
-        this.containerBytes = Math.max(HeaderMemory.CONNECTION_BYTES, headerBytes(request));
+        this.containerBytes = Container.heapBytes(request);
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -289,18 +286,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public void onStartAsync(AsyncEvent event) {
         // a request becomes asynchronous only once
-    }
-
-    private static long headerBytes(HttpServletRequest request) {
-        String query = Objects.requireNonNullElse(request.getQueryString(), "");
-        long bytes = HeaderMemory.bytes(request.getRequestURI().length() + query.length(),
-                HeaderMemory.itemsOfUrl(query));
-        for (String name : Collections.list(request.getHeaderNames())) {
-            for (String value : Collections.list(request.getHeaders(name))) {
-                bytes += HeaderMemory.bytes(name.length() + value.length(), HeaderMemory.itemsOfField(name, value));
-            }
-        }
-        return bytes;
     }
 
     /** Returns the step that must follow outside the lock. */
