@@ -23,6 +23,7 @@ import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.Problem;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
@@ -104,6 +105,12 @@ class PackagesTest {
             .should().dependOnClassesThat().belongToAnyOf(Change.class, ChangeTable.class, EntryRows.class,
                     FileLookup.class, FileRows.class, LockRows.class, MultipartRows.class, PartRows.class,
                     PathLookup.class);
+
+    @ArchTest
+    static final ArchRule A_NODE_CONVERTS_TO_LOWER_CASE_IN_LINEAR_TIME = noClasses()
+            .that().resideOutsideOfPackage("apidrive.client..").and().doNotBelongToAnyOf(LowerCase.class)
+            .should().accessTargetWhere(DescribedPredicate.describe("it is String.toLowerCase",
+                    access -> access.getTarget().getFullName().startsWith("java.lang.String.toLowerCase")));
 
     @ArchTest
     static void no_package_imports_one_above_it(JavaClasses classes) {

@@ -3,7 +3,6 @@ package apidrive.app;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -20,6 +19,7 @@ import apidrive.cluster.membership.member.RejectionReason;
 import apidrive.cluster.repair.RepairJobs;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Disk;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.DirectoryState;
 import apidrive.directory.connection.JobLock;
@@ -76,14 +76,14 @@ final class NodeMetrics implements AutoCloseable {
     void registerMembership(Membership membership) {
         for (ObservedState state : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
             Gauge.builder("apidrive.peers", () -> membership.table().count(state))
-                    .tag("observed", state.name().toLowerCase(Locale.ROOT))
+                    .tag("observed", LowerCase.of(state.name()))
                     .description("Servers in the network, including this one").register(registry);
         }
         gauge("apidrive.peer.health", "Extra periods between probes, up to 8; 0 while peers answer in time",
                 membership::localHealth);
         for (RejectionReason reason : RejectionReason.values()) {
             FunctionCounter.builder("apidrive.peer.refused", membership, source -> source.rejections().of(reason))
-                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .tag("reason", LowerCase.of(reason.name()))
                     .description("Refused calls and announcements of peers").register(registry);
         }
     }

@@ -2,6 +2,8 @@ package apidrive.directory;
 
 import java.util.Locale;
 
+import apidrive.common.text.LowerCase;
+
 /**
  * What a transaction of {@link Directory#change} does. The action decides how the space is locked, and whether an
  * encrypted space allows the change. The log of changes has the names in lower case.
@@ -37,7 +39,7 @@ public enum Action {
 
     /** The name in the log and in the API. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Reads {@link #text()}. */

@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.ZipException;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.listing.Entry;
@@ -128,7 +128,7 @@ public final class ZipArchive implements AutoCloseable {
     /** Returns {@code .gz} or the like for a file with a Content-Encoding, because its bytes stay encoded. */
     private static String suffix(Entry entry) {
         String suffix = entry.version().flatMap(version -> version.object().label().contentEncoding())
-                .map(encodings -> "." + encodings.toLowerCase(Locale.ROOT).replaceAll("[, ]+", ".")
+                .map(encodings -> "." + LowerCase.of(encodings).replaceAll("[, ]+", ".")
                         .replaceAll("(x-)?gzip", "gz").replace("zstd", "zst")).orElse("");
         return entry.name().endsWith(suffix) ? "" : suffix;
     }

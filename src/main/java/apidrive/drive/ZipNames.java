@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 import apidrive.common.name.FileName;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.FilePath;
 
 /** Names the entries of one zip file, so that unpacking it neither leaves the target folder nor overwrites a file. */
@@ -54,7 +55,7 @@ final class ZipNames {
     }
 
     private static String key(String path) {
-        return Normalizer.normalize(path, Normalizer.Form.NFC)
-                .toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);  // some letters have two lower-case forms
+        return LowerCase.of(Normalizer.normalize(path, Normalizer.Form.NFC))
+                .toUpperCase(Locale.ROOT);  // some letters have two lower-case forms
     }
 }

@@ -3,9 +3,9 @@ package apidrive.http;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Format;
 import jakarta.annotation.Priority;
 import jakarta.servlet.http.HttpServletRequest;
@@ -76,7 +76,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
 
     private static Optional<String> supportedType(String mediaType) {
         return Format.ofMediaType(mediaType)
-                .map(format -> mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT));
+                .map(format -> LowerCase.of(mediaType.split(";", 2)[0].strip()));
     }
 
     /** Returns the media ranges (RFC 9110 §12.5.1) by descending quality, without those of quality 0. */
@@ -86,13 +86,13 @@ public final class ContentNegotiation implements ContainerRequestFilter {
             String[] pieces = part.split(";");
             double quality = 1;
             for (int i = 1; i < pieces.length; i++) {
-                String parameter = pieces[i].strip().toLowerCase(Locale.ROOT);
+                String parameter = LowerCase.of(pieces[i].strip());
                 if (parameter.startsWith("q=")) {
                     quality = quality(parameter.substring(2));
                 }
             }
             if (quality > 0 && ranges.size() < MAX_RANGES && pieces.length > 0) {
-                ranges.add(new Range(pieces[0].strip().toLowerCase(Locale.ROOT), quality));
+                ranges.add(new Range(LowerCase.of(pieces[0].strip()), quality));
             }
         }
         ranges.sort(Comparator.comparingDouble(Range::quality).reversed());

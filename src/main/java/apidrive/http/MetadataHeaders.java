@@ -8,9 +8,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.HeaderText;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -31,7 +31,7 @@ public final class MetadataHeaders {
     public static Map<String, String> read(HttpServletRequest request) {
         Map<String, String> metadata = new HashMap<>();
         for (String field : Collections.list(request.getHeaderNames())) {
-            String lower = field.toLowerCase(Locale.ROOT);
+            String lower = LowerCase.of(field);
             if (lower.startsWith(META) && lower.length() > META.length()) {
                 metadata.put(lower.substring(META.length()), decode(HeaderText.decode(request.getHeader(field))));
             }

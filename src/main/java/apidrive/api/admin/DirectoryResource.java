@@ -2,7 +2,6 @@ package apidrive.api.admin;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -10,6 +9,7 @@ import apidrive.api.node.DirectoryStatusJob;
 import apidrive.api.node.DirectoryStatusJob.Status;
 import apidrive.api.node.HealthResource;
 import apidrive.cluster.failover.Server;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
@@ -76,7 +76,7 @@ public final class DirectoryResource {
     private static List<Document> servers(GroupStatus group) {
         return group.roster().servers().stream().map(server -> new Document()
                 .with("Id", server.address().node().toString()).with("Url", server.address().url().toString())
-                .with("Part", group.part(server).name().toLowerCase(Locale.ROOT))
+                .with("Part", LowerCase.of(group.part(server).name()))
                 .with("LagBytes", group.lag(server).orElse(null)).with("Leaving", server.isLeaving())
                 .with("CanTakeOver", group.roster().successors().contains(server) && group.answers(server))).toList();
     }
@@ -85,7 +85,7 @@ public final class DirectoryResource {
         return group.roster().failovers().stream().map(failover -> new Document()
                 .with("At", failover.at()).with("Epoch", failover.epoch())
                 .with("From", failover.from().toString()).with("To", failover.to().toString())
-                .with("Reason", failover.cause().name().toLowerCase(Locale.ROOT))).toList();
+                .with("Reason", LowerCase.of(failover.cause().name()))).toList();
     }
 
     private static Document describe(DirectoryReport report) {

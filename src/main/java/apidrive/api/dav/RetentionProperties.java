@@ -1,11 +1,11 @@
 package apidrive.api.dav;
 
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.ObjectLock;
 import org.w3c.dom.Element;
 
@@ -14,7 +14,7 @@ final class RetentionProperties {
     private static final Map<String, Function<ObjectLock, Optional<String>>> BY_NAME = Map.of(
             "{urn:apidrive}retain-until", lock -> lock.retainUntil().map(Instant::toString),
             "{urn:apidrive}retention-mode", lock -> lock.retention()
-                    .map(retention -> retention.mode().name().toLowerCase(Locale.ROOT)),
+                    .map(retention -> LowerCase.of(retention.mode().name())),
             "{urn:apidrive}legal-hold", lock -> Optional.of("true").filter(text -> lock.hasLegalHold()));
 
     private RetentionProperties() {

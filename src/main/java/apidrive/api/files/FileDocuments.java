@@ -1,11 +1,11 @@
 package apidrive.api.files;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
 import apidrive.common.sql.Page;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -57,7 +57,7 @@ public final class FileDocuments {
             file.with("HasThumbnail", true);
         }
         version.lock().retention().ifPresent(retention -> file.with("RetainUntil", retention.until())
-                .with("RetentionMode", retention.mode().name().toLowerCase(Locale.ROOT)));
+                .with("RetentionMode", LowerCase.of(retention.mode().name())));
         return version.lock().hasLegalHold() ? file.with("HasLegalHold", true) : file;
     }
 

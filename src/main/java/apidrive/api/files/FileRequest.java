@@ -4,13 +4,13 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.PageLimit;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
@@ -58,7 +58,7 @@ final class FileRequest {
 
     /** Reads a flag, which needs no value. Throws MALFORMED, so that {@code recursive=no} does not mean yes. */
     boolean isSet(String parameter) {
-        return has(parameter) && switch (text(parameter).toLowerCase(Locale.ROOT)) {
+        return has(parameter) && switch (LowerCase.of(text(parameter))) {
             case "", "true", "1" -> true;
             case "false", "0" -> false;
             default -> throw MALFORMED.because(parameter + " must be true or false");

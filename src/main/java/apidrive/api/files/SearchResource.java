@@ -4,12 +4,12 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.name.FileName;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
@@ -76,7 +76,7 @@ public final class SearchResource {
                 (int) Math.max(1, given.number("limit", MAX_LIMIT).orElse(DEFAULT_LIMIT)));
         return new Document().with("Entries", result.matches().stream().map(SearchResource::describe).toList())
                 .with("Next", result.next().map(Cursor::text).orElse(null)).with("IsComplete", result.isComplete())
-                .with("Contents", result.contents().name().toLowerCase(Locale.ROOT));
+                .with("Contents", LowerCase.of(result.contents().name()));
     }
 
     private Filter filter(Parameters given, Caller caller) {

@@ -2,12 +2,12 @@ package apidrive.api.pages;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import apidrive.common.text.LowerCase;
 import org.commonmark.ext.gfm.tables.TableHead;
 import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.ext.heading.anchor.IdGenerator;
@@ -38,7 +38,7 @@ record Section(String url, Passage title, Passage heading, List<Passage> passage
 
         static Passage of(String text) {
             return new Passage(text.strip().replaceAll("\\s+", " "),
-                    BETWEEN_WORDS.matcher(" " + text.toLowerCase(Locale.ROOT)).replaceAll(" "));
+                    BETWEEN_WORDS.matcher(" " + LowerCase.of(text)).replaceAll(" "));
         }
 
         boolean hasWordThatBegins(String prefix) {

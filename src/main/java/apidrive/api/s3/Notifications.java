@@ -8,13 +8,13 @@ import static java.util.stream.Collectors.toList;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
+import apidrive.common.text.LowerCase;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.webhook.EventFilter;
 import apidrive.directory.webhook.EventFilter.Kind;
@@ -62,7 +62,7 @@ record Notifications(S3Storage storage, S3Call call) {
         for (XmlElement rule : queue.requireOnly("Id", "Queue", "Event", "Filter").child("Filter")
                 .flatMap(filter -> filter.requireOnly("S3Key").child("S3Key"))
                 .map(key -> key.requireOnly("FilterRule").children("FilterRule")).orElse(List.of())) {
-            String name = rule.requireChild("Name").text().toLowerCase(Locale.ROOT);
+            String name = LowerCase.of(rule.requireChild("Name").text());
             String value = rule.requireChild("Value").text();
             if (!List.of(PREFIX, SUFFIX).contains(name) || rules.put(name, value) != null) {
                 throw MALFORMED.because("a filter has at most one prefix and one suffix, and no other rule");

@@ -6,7 +6,6 @@ import static jakarta.servlet.http.HttpServletResponse.SC_NOT_MODIFIED;
 import static jakarta.servlet.http.HttpServletResponse.SC_PARTIAL_CONTENT;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +17,7 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.text.LowerCase;
 import apidrive.common.tree.Label;
 import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyVersion;
@@ -61,7 +61,7 @@ record ObjectReads(S3Storage storage, S3Call call) {
             return answer.status(SC_NOT_MODIFIED).without("Content-Type").without(Label.CONTENT_ENCODING);
         }
         for (String header : REPLACEABLE) {
-            String name = "response-" + header.toLowerCase(Locale.ROOT);
+            String name = "response-" + LowerCase.of(header);
             request.parameter(name).ifPresent(value -> answer.with(header, RequestHead.headerValue(name, value)));
         }
         Optional<ByteRanges.Span> range =

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -23,6 +22,7 @@ import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.BulkInput;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.account.Identity;
@@ -47,7 +47,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
 
     static boolean isForm(RequestHead head) {
         return head.method().equals("POST") && head.key().isEmpty()
-                && head.header("content-type").orElse("").toLowerCase(Locale.ROOT).startsWith("multipart/form-data");
+                && LowerCase.of(head.header("content-type").orElse("")).startsWith("multipart/form-data");
     }
 
     /** Reads the form up to its file, and authenticates it. */
@@ -56,7 +56,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
         Form form = Form.readUpToPartNamedFile(head.headers().get("content-type"), body);
         FilePart file = form.file().orElseThrow(() -> MALFORMED.because("the form has no file"));
         Map<String, String> fields = new HashMap<>();
-        form.document().members().forEach((name, text) -> fields.put(name.toLowerCase(Locale.ROOT), text.toString()));
+        form.document().members().forEach((name, text) -> fields.put(LowerCase.of(name), text.toString()));
         Optional<Identity> identity = signatures.checkForm(fields);
         String key = fields.getOrDefault("key", "")
                 .replaceFirst("\\$\\{filename}", Matcher.quoteReplacement(file.fileName().orElse("")));

@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.net.URI;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import apidrive.api.pages.PageFilter;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
 import apidrive.directory.secret.JwtSigner;
@@ -140,7 +140,7 @@ public final class ProviderSignInResource {
             if (e.problem() == Problem.STORE_UNAVAILABLE || e.problem() == Problem.STORE_CHECK_FAILED) {
                 LOG.warn("cloud account not connected cause={}", e.detail());
             }
-            return explanation(e.problem().name().toLowerCase(Locale.ROOT)).build();
+            return explanation(LowerCase.of(e.problem().name())).build();
         }
     }
 

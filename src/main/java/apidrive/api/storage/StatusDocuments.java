@@ -1,10 +1,10 @@
 package apidrive.api.storage;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.right.Caller;
 import apidrive.directory.store.StorageReport;
@@ -23,7 +23,7 @@ final class StatusDocuments {
 
     static Document space(String name, StorageStatus status, Caller caller) {
         StorageReport report = status.report();
-        return new Document().with("Space", name).with("State", status.state().name().toLowerCase(Locale.ROOT))
+        return new Document().with("Space", name).with("State", LowerCase.of(status.state().name()))
                 .with("Summary", status.summary()).with("Policy", PolicyDocuments.write(status.policy()))
                 .with("ChunkBytes", report.chunkBytes()).with("InlineBytes", report.inlineBytes())
                 .with("MovedBytes", report.movedBytes()).with("WaitingBytes", report.waitingBytes())

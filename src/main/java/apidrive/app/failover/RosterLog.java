@@ -2,12 +2,12 @@ package apidrive.app.failover;
 
 import java.net.URI;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 import apidrive.cluster.failover.Failover;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Roster.Phase;
+import apidrive.common.text.LowerCase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,7 @@ final class RosterLog {
                 LOG.warn("the primary of the directory does not answer; electing another primary={}", primary);
             } else {
                 LOG.info("the primary of the directory has stopped; electing the next primary={} cause={}", primary,
-                        cause.name().toLowerCase(Locale.ROOT));
+                        LowerCase.of(cause.name()));
             }
         }
     }

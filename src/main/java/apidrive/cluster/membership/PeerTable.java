@@ -20,6 +20,7 @@ import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.membership.member.ServerState;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.NodeId;
 
 /** Stores this node's key and state, and the member list, so that membership survives a restart. */
@@ -173,7 +174,7 @@ public final class PeerTable {
     private static Object[] values(String network, Member member) {
         Profile profile = member.profile();
         return new Object[] {member.id().uuid(), network, member.announcement().toBytes(), member.sequence(),
-                member.observed().name().toLowerCase(Locale.ROOT),
+                LowerCase.of(member.observed().name()),
                 TimeUnit.MILLISECONDS.toMicros(member.since().toMillis()), profile.url().toString(), profile.zone(),
                 profile.group(), text(profile.declared()), profile.slots(), profile.weight(), profile.preferred(),
                 profile.version(), profile.directory().map(NodeId::uuid).orElse(null)};

@@ -6,11 +6,11 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 import apidrive.common.config.AddressRange;
 import apidrive.common.net.Hosts;
+import apidrive.common.text.LowerCase;
 
 /**
  * Decides which peer URLs and addresses may be called. Announced URLs are untrusted: without this check, an attacker
@@ -106,7 +106,7 @@ public final class PeerAddress {
         }
         try {
             URI url = new URI(text.strip());
-            String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
+            String scheme = url.getScheme() == null ? "" : LowerCase.of(url.getScheme());
             if (!scheme.equals("http") && !scheme.equals("https") || url.getHost() == null) {
                 throw refused("'" + text + "' is not an absolute http or https URL");
             }
@@ -114,7 +114,7 @@ public final class PeerAddress {
                 throw refused("'" + text + "' must not have user information, a query or a fragment");
             }
             String path = url.getRawPath().replaceAll("/+$", "");
-            return new URI(scheme + "://" + url.getRawAuthority().toLowerCase(Locale.ROOT) + path);
+            return new URI(scheme + "://" + LowerCase.of(url.getRawAuthority()) + path);
         } catch (URISyntaxException e) {
             throw refused("'" + text + "' is not a URL: " + e.getReason());
         }

@@ -2,13 +2,13 @@ package apidrive.cluster.transport;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -40,10 +40,10 @@ final class PeerMetrics {
             return "ok";
         }
         if (failure instanceof PeerFailure peer) {
-            return peer.kind().name().toLowerCase(Locale.ROOT);
+            return LowerCase.of(peer.kind().name());
         }
         if (failure instanceof ProblemException problem) {
-            return problem.problem().name().toLowerCase(Locale.ROOT);
+            return LowerCase.of(problem.problem().name());
         }
         return failure instanceof CancellationException ? "cancelled" : "failed";
     }

@@ -15,12 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 import apidrive.common.net.Hosts;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Chunk;
 
 /** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
@@ -108,7 +108,7 @@ public final class ConfigReader {
     private Set<String> origins() {
         Set<String> origins = new HashSet<>();
         for (String text : values.list(Setting.CORS_ORIGINS)) {
-            String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+            String origin = LowerCase.of(text).replaceFirst("/$", "");
             if (!ORIGIN.matcher(origin).matches()) {
                 values.addError(name(Setting.CORS_ORIGINS) + ": " + text + " is not like https://app.example.org");
             }

@@ -3,10 +3,11 @@ package apidrive.common.config;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+
+import apidrive.common.text.LowerCase;
 
 /** The protocols for clients of other systems, in the order in which they are matched against a request. */
 public enum ProtocolName {
@@ -19,7 +20,7 @@ public enum ProtocolName {
 
     /** Returns the name used in settings, such as {@code sos-upload}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace("_", SEPARATOR);
+        return LowerCase.of(name()).replace("_", SEPARATOR);
     }
 
     /** Returns the name of the system, such as {@code sos}. In a setting, it selects all protocols of that system. */

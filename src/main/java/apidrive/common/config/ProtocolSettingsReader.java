@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.common.name.BucketName;
+import apidrive.common.text.LowerCase;
 
 /** Reads the settings of the protocols besides the native API. */
 final class ProtocolSettingsReader {
@@ -79,13 +79,13 @@ final class ProtocolSettingsReader {
     }
 
     private Optional<String> s3Domain(List<URI> ownUrls) {
-        String domain = values.text(Setting.S3_DOMAIN).toLowerCase(Locale.ROOT);
+        String domain = LowerCase.of(values.text(Setting.S3_DOMAIN));
         if (domain.isEmpty()) {
             return Optional.empty();
         }
         if (!domain.matches("[a-z0-9-]+(\\.[a-z0-9-]+)*")) {
             values.addError(name(Setting.S3_DOMAIN) + " must be a host name, such as s3.example.org");
-        } else if (ownUrls.stream().map(url -> "." + url.getHost().toLowerCase(Locale.ROOT))
+        } else if (ownUrls.stream().map(url -> "." + LowerCase.of(url.getHost()))
                 .anyMatch(host -> host.endsWith("." + domain))) {
             values.addError(name(Setting.S3_DOMAIN) + " must not include the host of " + name(Setting.URL) + " or "
                     + name(Setting.PUBLIC_URL));

@@ -1,8 +1,9 @@
 package apidrive.common.config;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import apidrive.common.text.LowerCase;
 
 /** What clients may do without signing in. Shared links and rights granted to IP addresses work regardless. */
 public enum PublicAccess {
@@ -15,7 +16,7 @@ public enum PublicAccess {
 
     /** The value of the setting. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     public boolean includes(PublicAccess other) {

@@ -1,8 +1,9 @@
 package apidrive.common.config;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+
+import apidrive.common.text.LowerCase;
 
 /**
  * Every setting, by {@link SettingGroup}, as in {@code src/site/markdown/settings.md}. Each has three spellings:
@@ -188,7 +189,7 @@ public enum Setting {
 
     /** The name in a properties file and, after {@code --}, on the command line. */
     public String key() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 
     public String environmentKey() {

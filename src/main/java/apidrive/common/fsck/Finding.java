@@ -1,7 +1,8 @@
 package apidrive.common.fsck;
 
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /**
  * A fault that a check found.
@@ -38,7 +39,7 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
 
         /** Returns the name in lower case, with hyphens. */
         public String text() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return LowerCase.of(name()).replace('_', '-');
         }
     }
 }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,6 +18,7 @@ import java.util.TreeMap;
 
 import apidrive.common.net.Hosts;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -90,7 +90,7 @@ public final class ManifestReader {
         Digest digest = null;
         Map<Integer, URI> urls = new TreeMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String member = parser.currentName().toLowerCase(Locale.ROOT);
+            String member = LowerCase.of(parser.currentName());
             if (parser.nextToken() == JsonToken.VALUE_NULL) {
                 continue;
             }

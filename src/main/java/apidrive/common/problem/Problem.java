@@ -4,11 +4,12 @@ import static apidrive.common.problem.Problem.LAST_MANAGER;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+
+import apidrive.common.text.LowerCase;
 
 /** The failures of API Drive: the status and title that a caller sees (RFC 9457 §3.1). */
 public enum Problem {
@@ -144,7 +145,7 @@ public enum Problem {
 
     /** A URN that never changes, for example {@code urn:apidrive:problem:chunk-not-found}. */
     public String type() {
-        return TYPE_PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return TYPE_PREFIX + LowerCase.of(name()).replace('_', '-');
     }
 
     /** The problem with this {@link #type()}; empty for any other text. */

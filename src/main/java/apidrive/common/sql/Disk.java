@@ -1,7 +1,8 @@
 package apidrive.common.sql;
 
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** The disk on which PostgreSQL stores the database of a node. Thread-safe. */
 public interface Disk {
@@ -14,7 +15,7 @@ public interface Disk {
         }
 
         public String text() {
-            return name().toLowerCase(Locale.ROOT);
+            return LowerCase.of(name());
         }
     }
 

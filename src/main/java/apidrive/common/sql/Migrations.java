@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.logging.Level;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import apidrive.common.job.Threads;
+import apidrive.common.text.LowerCase;
 import com.google.common.base.Throwables;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -50,7 +50,7 @@ public record Migrations(Schema schema, List<String> locations) {
 
     /** Returns the migrations of this build. */
     public static Migrations of(Schema schema) {
-        return new Migrations(schema, List.of("classpath:db-migrations/" + schema.name().toLowerCase(Locale.ROOT)));
+        return new Migrations(schema, List.of("classpath:db-migrations/" + LowerCase.of(schema.name())));
     }
 
     /** Runs {@link #apply} as {@code owner} while other nodes may work, and repeats it until it gets its locks. */

@@ -4,11 +4,12 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import apidrive.common.text.LowerCase;
 
 /**
  * The media type, file name and headers that the uploader gave an object. They are never guessed from its bytes.
@@ -70,7 +71,7 @@ public record Label(String mediaType, Optional<String> fileName, Map<String, Str
 
     /** The media type without its parameters, in lower case. */
     public String plainType() {
-        return mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        return LowerCase.of(mediaType.split(";", 2)[0].strip());
     }
 
     /** Adds missing quotes, as browsers omit them in {@code codecs=vp9,opus}, and drops other invalid parameters. */

@@ -3,9 +3,9 @@ package apidrive.common.tree;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Optional;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 
@@ -70,7 +70,7 @@ public record ObjectDigests(Optional<String> sha1, Optional<String> sha256, Opti
     /** Returns the text in lower case if it is a SHA-1, SHA-256 or SHA-512 in hexadecimal digits. */
     public static Optional<String> parseHash(String text) {
         return text.matches("([0-9a-fA-F]{40}|[0-9a-fA-F]{64}|[0-9a-fA-F]{128})")
-                ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
+                ? Optional.of(LowerCase.of(text)) : Optional.empty();
     }
 
     /** Adds the members Sha1, Sha256 and Sha512, each null if it is unknown. Returns the document. */

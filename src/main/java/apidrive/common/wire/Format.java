@@ -7,8 +7,9 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** The two body formats. Reading needs the whole body in memory; invalid input always throws MALFORMED. */
 public enum Format {
@@ -55,7 +56,7 @@ public enum Format {
 
     /** The format of a Content-Type or one range of an Accept header; empty unless it is JSON or BSON. */
     public static Optional<Format> ofMediaType(String mediaType) {
-        String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        String type = LowerCase.of(mediaType.split(";", 2)[0].strip());
         return switch (type) {
             case JSON_TYPE, TEXT_JSON_TYPE -> Optional.of(JSON);
             case BSON_TYPE -> Optional.of(BSON);

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.right.BucketAction;
@@ -111,11 +111,11 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
 
     /** A name that ends in a star stands for those of our actions that begin with it. Case does not matter. */
     private static Set<BucketAction> actions(String name) {
-        String wanted = name.toLowerCase(Locale.ROOT);
+        String wanted = LowerCase.of(name);
         Predicate<String> matches = wanted.endsWith("*")
                 ? text -> text.startsWith(wanted.substring(0, wanted.length() - 1)) : wanted::equals;
         Set<BucketAction> actions =
-                only(Set.of(BucketAction.values()), action -> matches.test(action.text().toLowerCase(Locale.ROOT)));
+                only(Set.of(BucketAction.values()), action -> matches.test(LowerCase.of(action.text())));
         if (actions.isEmpty()) {
             throw refusal("the Action '" + name + "' cannot be allowed to others; these can: "
                     + String.join(", ", Arrays.stream(BucketAction.values()).map(BucketAction::text).toList()));

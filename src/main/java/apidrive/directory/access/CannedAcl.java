@@ -7,9 +7,9 @@ import static apidrive.directory.right.BucketAction.PUT_OBJECT;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.right.BucketAction;
 import apidrive.directory.right.Subjects;
 
@@ -29,7 +29,7 @@ public enum CannedAcl {
 
     /** The name in S3, such as {@code public-read}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 
     /** Reads {@link #text()}. Throws MALFORMED. */

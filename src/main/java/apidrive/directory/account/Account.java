@@ -4,10 +4,11 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+
+import apidrive.common.text.LowerCase;
 
 /**
  * The account of a person, or a group.
@@ -25,12 +26,12 @@ public record Account(UUID id, String name, String displayName, boolean isGroup,
 
     /** Returns a name in lower case, as it is stored; empty if no account can have it. */
     static Optional<String> parseName(String text) {
-        return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(NAME.asMatchPredicate());
+        return Optional.of(LowerCase.of(text.strip())).filter(NAME.asMatchPredicate());
     }
 
     /** Returns an e-mail address in lower case, as it is stored; empty if no account can have it. */
     public static Optional<String> parseEmail(String text) {
-        return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(EMAIL.asMatchPredicate());
+        return Optional.of(LowerCase.of(text.strip())).filter(EMAIL.asMatchPredicate());
     }
 
     /** Returns an e-mail address in lower case, as it is stored. Throws MALFORMED. */

@@ -2,10 +2,10 @@ package apidrive.directory.account;
 
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.right.CredentialLimit;
 
 /**
@@ -46,7 +46,7 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
 
         /** The name in the API and the database, such as {@code app-password}. */
         public String text() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return LowerCase.of(name()).replace('_', '-');
         }
 
         public static Optional<Kind> parse(String text) {

@@ -5,11 +5,11 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 
 /**
  * Which accounts must have a second factor. Until they have one, their sessions can only set it up. The statement that
@@ -54,6 +54,6 @@ public enum FactorRequirement {
 
     /** The name in the API and the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 }

@@ -2,11 +2,11 @@ package apidrive.directory.account;
 
 import java.text.Normalizer;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.secret.Argon2Hash;
 
 /** The only place that verifies a typed password: against its stored hash, or else at the source. Thread-safe. */
@@ -32,7 +32,7 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     Optional<Verified> verify(String typedName, String password, String client) {
         Accounts accounts = new Accounts(database);
         Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
-        String name = account.map(Account::name).orElse(typedName.strip().toLowerCase(Locale.ROOT));
+        String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
         return throttle.attempt("account " + name, client, () -> {
             Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
                     ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);

@@ -16,6 +16,7 @@ import java.util.UUID;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 
@@ -196,7 +197,7 @@ public final class Sessions {
             Device device) throws SQLException {
         makeRoom(connection, account);
         TokenText secret = TokenText.random();
-        Sql.run(connection, INSERT, secret.id(), secret.hash(), device.kind().name().toLowerCase(Locale.ROOT), account,
+        Sql.run(connection, INSERT, secret.id(), secret.hash(), LowerCase.of(device.kind().name()), account,
                 name, device.client(), device.userAgent(), device.maxIdle().toString(), device.lifetime().toString(),
                 credential);
         Optional<Session> session = Sql.first(connection, BY_ID, Sessions::session, secret.id());

@@ -3,9 +3,9 @@ package apidrive.directory.connection;
 import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 
 import java.time.Duration;
-import java.util.Locale;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 
 /** Whether this node can use the directory. All texts may be shown to strangers. */
 public enum DirectoryState {
@@ -60,7 +60,7 @@ public enum DirectoryState {
 
     /** The name in answers and logs, such as {@code wrong-key}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 
     /** Returns the answer to a request that needs the directory: 503 with {@code Retry-After}. */

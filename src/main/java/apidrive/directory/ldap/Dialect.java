@@ -4,11 +4,11 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.ChunkId;
 
 /** How a kind of server stores people and groups. */
@@ -47,7 +47,7 @@ enum Dialect {
 
     /** The name in the API, such as {@code active-directory}. */
     String text() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 
     /** Throws MALFORMED. */
@@ -59,7 +59,7 @@ enum Dialect {
     /** Returns the id that an entry keeps when it is renamed or moved, and that no later entry gets. */
     Optional<String> subject(LdapEntry entry) {
         if (this == OPENLDAP) {
-            return entry.text(idAttribute).map(id -> id.toLowerCase(Locale.ROOT));
+            return entry.text(idAttribute).map(id -> LowerCase.of(id));
         }
         return entry.values(idAttribute, byte[].class).stream().filter(guid -> guid.length == ChunkId.BYTES)
                 .map(guid -> ChunkId.ofDotNet(guid).uuid().toString()).findFirst();

@@ -9,13 +9,13 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.common.config.AddressRange;
 import apidrive.common.net.Hosts;
+import apidrive.common.text.LowerCase;
 
 /**
  * Where an LDAP server is, and how a node recognises it.
@@ -32,7 +32,7 @@ record LdapAddress(boolean isLdaps, String host, int port, List<Certificate> aut
 
     /** Reads a URL, and certificates in PEM (RFC 7468). Throws MALFORMED. */
     static LdapAddress parse(String url, Optional<String> pem) {
-        Matcher parts = URL.matcher(url.toLowerCase(Locale.ROOT));
+        Matcher parts = URL.matcher(LowerCase.of(url));
         if (!parts.matches() || parts.group(3) != null && Integer.parseInt(parts.group(3)) > MAX_PORT) {
             throw MALFORMED.because("the address looks like ldaps://ldap.example.org or ldap://ldap.example.org:389");
         }

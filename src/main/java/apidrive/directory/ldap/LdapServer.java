@@ -3,7 +3,6 @@ package apidrive.directory.ldap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.naming.ldap.LdapName;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.ldap.LdapConnection.Budget;
 import apidrive.directory.ldap.LdapConnection.Query;
 
@@ -51,12 +51,12 @@ final class LdapServer implements AutoCloseable {
         if (typed.isBlank() || typed.length() > MAX_NAME) {
             return List.of();
         }
-        String name = typed.toLowerCase(Locale.ROOT);
+        String name = LowerCase.of(typed);
         List<String> attributes = Stream.concat(Stream.of(settings.nameAttribute),
                 name.contains("@") ? settings.dialect.addressAttributes.stream() : Stream.empty()).toList();
         return find(Filters.anyOf(attributes.stream().map(attribute -> Filters.equal(attribute, name)).toList()))
                 .stream().filter(person -> attributes.stream().map(person.entry()::texts).flatMap(List::stream)
-                        .anyMatch(value -> value.toLowerCase(Locale.ROOT).equals(name))).toList();
+                        .anyMatch(value -> LowerCase.of(value).equals(name))).toList();
     }
 
     Optional<LdapPerson> findBySubject(String subject) {

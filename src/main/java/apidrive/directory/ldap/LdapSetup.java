@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
@@ -126,7 +126,7 @@ public final class LdapSetup {
 
     private Optional<String> throttled(String name, Supplier<Optional<String>> attempt, Audit.Actor actor) {
         AtomicReference<Optional<String>> refusal = new AtomicReference<>();
-        throttle.attempt("account " + name.toLowerCase(Locale.ROOT), actor.client(), () -> {
+        throttle.attempt("account " + LowerCase.of(name), actor.client(), () -> {
             refusal.set(attempt.get());
             return Optional.of(name).filter(any -> refusal.get().isEmpty());
         });

@@ -2,6 +2,8 @@ package apidrive.directory.origin;
 
 import java.util.Locale;
 
+import apidrive.common.text.LowerCase;
+
 /** The things that keep working when the credential that set them up has ended. */
 public enum OriginKind {
     SHARE(true),
@@ -50,7 +52,7 @@ public enum OriginKind {
 
     /** The name in the API and the database, such as {@code storage-policy}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 
     static OriginKind parse(String text) {

@@ -1,8 +1,8 @@
 package apidrive.directory.provider;
 
 import java.util.List;
-import java.util.Locale;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 
 /**
@@ -39,7 +39,7 @@ public record CheckStep(String name, Outcome outcome, String detail) {
     }
 
     public Document toDocument() {
-        return new Document().with("Name", name).with("Outcome", outcome.name().toLowerCase(Locale.ROOT))
+        return new Document().with("Name", name).with("Outcome", LowerCase.of(outcome.name()))
                 .with("Detail", detail);
     }
 }

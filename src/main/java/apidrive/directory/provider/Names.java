@@ -1,10 +1,10 @@
 package apidrive.directory.provider;
 
 import java.text.Normalizer;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.LowerCase;
 import com.google.common.base.CharMatcher;
 
 /** Derives the names of accounts and groups from those that a provider has. */
@@ -29,7 +29,7 @@ final class Names {
     }
 
     private static Optional<String> derive(String text) {
-        String plain = Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT).replace("ß", "ss")
+        String plain = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replace("ß", "ss")
                 .replaceAll("\\p{M}", "").replaceAll("[^a-z0-9._]+", "-");
         String name = CharMatcher.anyOf("._-").trimFrom(plain);
         return Optional.of(name.substring(0, Math.min(name.length(), MAX_LENGTH))).filter(any -> !name.isEmpty());

@@ -3,8 +3,9 @@ package apidrive.directory.provider;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
+
+import apidrive.common.text.LowerCase;
 
 /** The protocol of an identity provider. A drive has at most one provider of each kind. */
 public enum ProviderKind {
@@ -26,6 +27,6 @@ public enum ProviderKind {
 
     /** The name in the API and the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 }

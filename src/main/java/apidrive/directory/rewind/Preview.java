@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import apidrive.common.name.FileName;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.FilePath;
 
 /**
@@ -66,7 +66,7 @@ public record Preview(Optional<FilePath> earlierPath, Map<Effect, Long> counts, 
 
         /** The name in the API. */
         public String text() {
-            return name().toLowerCase(Locale.ROOT);
+            return LowerCase.of(name());
         }
 
         /** Reads {@link #text()}. Throws MALFORMED. */

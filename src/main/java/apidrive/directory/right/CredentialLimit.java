@@ -7,11 +7,11 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.FilePath;
 
 /**
@@ -40,7 +40,7 @@ public record CredentialLimit(Optional<Folder> folder, Access access) {
 
         /** The name in the API and the database. */
         public String text() {
-            return name().toLowerCase(Locale.ROOT);
+            return LowerCase.of(name());
         }
 
         /** Reads {@link #text()}. Throws MALFORMED. */

@@ -3,7 +3,8 @@ package apidrive.directory.right;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Arrays;
-import java.util.Locale;
+
+import apidrive.common.text.LowerCase;
 
 /** What a member may do in the space of a group. Each role includes those before it. */
 public enum GroupRole {
@@ -16,7 +17,7 @@ public enum GroupRole {
 
     /** The name in the API and the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     public boolean includes(GroupRole other) {

@@ -3,7 +3,8 @@ package apidrive.directory.right;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Arrays;
-import java.util.Locale;
+
+import apidrive.common.text.LowerCase;
 
 /** Something that a subject may do with a file or folder. */
 public enum Right {
@@ -19,7 +20,7 @@ public enum Right {
 
     /** The name in the API and in errors. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Reads {@link #text()}. Throws MALFORMED. */

@@ -1,9 +1,10 @@
 package apidrive.directory.secret;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
+
+import apidrive.common.text.LowerCase;
 
 /** Codes that each replace the authenticator app once, such as {@code k7qm-2xwd-ah4p-zr5c}. */
 public final class RecoveryCodes {
@@ -15,13 +16,13 @@ public final class RecoveryCodes {
 
     /** Returns ten new codes. */
     public static List<String> random() {
-        return Stream.generate(() -> Secret.randomBase32(BYTES).toLowerCase(Locale.ROOT)
+        return Stream.generate(() -> LowerCase.of(Secret.randomBase32(BYTES))
                 .replaceAll("(.{4})(?!$)", "$1-")).limit(COUNT).toList();
     }
 
     /** Returns what is stored of a code, ignoring case, hyphens, and 0 or 1 for o or l. The account is the salt. */
     public static String hash(UUID account, String code) {
-        String plain = code.toLowerCase(Locale.ROOT).replace("-", "").replace('0', 'o').replace('1', 'l');
+        String plain = LowerCase.of(code).replace("-", "").replace('0', 'o').replace('1', 'l');
         return Secret.hash(account + " " + plain);
     }
 }

@@ -7,7 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 
 /** Finds the people and groups to share with, by what a person types. Case and accents do not count. Thread-safe. */
 public final class Recipients {
@@ -67,7 +67,7 @@ public final class Recipients {
     public Recipient get(String text) {
         List<Recipient> exact = search(text).stream().filter(Recipient::isExact).toList();
         Optional<Recipient> named =
-                database.first(BY_NAME, Recipients::recipient, text.strip().toLowerCase(Locale.ROOT));
+                database.first(BY_NAME, Recipients::recipient, LowerCase.of(text.strip()));
         if (named.isEmpty() && exact.size() > 1) {
             throw MALFORMED.because("several accounts are called '" + text + "'; choose one of "
                     + exact.stream().map(Recipient::name).collect(Collectors.joining(", ")));

@@ -2,6 +2,8 @@ package apidrive.directory.share;
 
 import java.util.Locale;
 
+import apidrive.common.text.LowerCase;
+
 /** Whether a share works, or else why not. If several reasons hold, the first of them counts. */
 public enum ShareState {
     /** It has no rights until a review. */
@@ -18,7 +20,7 @@ public enum ShareState {
 
     /** The name in the API and in {@link Share#SELECT}, such as {@code used-up}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 
     static ShareState parse(String text) {

@@ -1,8 +1,9 @@
 package apidrive.directory.store;
 
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** The kinds of stores that may get the pieces of a content. */
 public enum Location {
@@ -33,7 +34,7 @@ public enum Location {
 
     /** The name in the API and in the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Reads {@link #text()}; empty for any other text. */

@@ -1,8 +1,9 @@
 package apidrive.directory.store;
 
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** The implementations of {@link apidrive.piece.ByteStore}. */
 public enum StoreKind {
@@ -19,7 +20,7 @@ public enum StoreKind {
 
     /** The name in the API and in the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Reads {@link #text()}; empty for any other text. */

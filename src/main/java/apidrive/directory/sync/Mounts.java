@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.log.Fold;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
@@ -147,7 +148,7 @@ final class Mounts {
 
     /** Takes less memory than the name. */
     private static HashCode hashWithoutCase(String name) {
-        return Hashing.sha256().hashUnencodedChars(name.toLowerCase(Locale.ROOT));
+        return Hashing.sha256().hashUnencodedChars(LowerCase.of(name));
     }
 
     private Set<String> takenByOwnFiles(List<String> names) {

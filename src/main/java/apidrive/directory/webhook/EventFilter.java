@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 import apidrive.common.name.FileName;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -30,7 +30,7 @@ public record EventFilter(String id, List<Kind> kinds, String prefix, String suf
 
         /** The name in the native API and the database. */
         public String text() {
-            return name().toLowerCase(Locale.ROOT);
+            return LowerCase.of(name());
         }
 
         /** Reads {@link #text()}. Throws MALFORMED. */

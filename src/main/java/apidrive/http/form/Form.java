@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.Bodies;
@@ -44,7 +44,7 @@ public final class Form {
     }
 
     static Form read(String contentType, InputStream body) throws IOException {
-        String type = contentType.toLowerCase(Locale.ROOT);
+        String type = LowerCase.of(contentType);
         if (type.startsWith("multipart/")) {
             Document fields = new Document();
             return new Form(fields, MultipartReader.read(contentType, body, fields));

@@ -3,11 +3,11 @@ package apidrive.http.route;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.LowerCase;
 import apidrive.http.Answer;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.ProblemAnswers;
@@ -83,7 +83,7 @@ public final class Dispatcher implements Filter {
 
     private static HttpServletRequest normalize(HttpServletRequest request) {
         String path = RequestPath.of(request);
-        String lower = path.substring(0, path.length() - (path.endsWith("/") ? 1 : 0)).toLowerCase(Locale.ROOT);
+        String lower = LowerCase.of(path.substring(0, path.length() - (path.endsWith("/") ? 1 : 0)));
         boolean keeps = lower.equals(path) || path.contains("//") || !PLAIN.matcher(path).matches();
         return keeps ? request : new NormalizedRequest(request, lower);
     }

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import apidrive.common.config.AddressRange;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.text.LowerCase;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.limit.ClientAddresses;
 import jakarta.servlet.FilterChain;
@@ -14,7 +15,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +38,7 @@ public final class HostFilter extends HttpFilter {
     public HostFilter(NodeConfig config, ClientAddresses addresses, ProtocolFilter protocols) {
         this.isOnLoopback = config.serve().host().equalsIgnoreCase(LOCALHOST) || isLoopback(config.serve().host());
         this.ownNames = Stream.of(config.url(), config.publicUrl())
-                .map(url -> url.getHost().toLowerCase(Locale.ROOT)).toList();
+                .map(url -> LowerCase.of(url.getHost())).toList();
         this.domains = Stream.concat(Stream.of(LOCALHOST), config.protocols().domains().keySet().stream()).toList();
         this.addresses = addresses;
         this.protocols = protocols;
@@ -59,7 +59,7 @@ public final class HostFilter extends HttpFilter {
 
     /** A stranger's name server answers neither for an IP address, nor for a name without a dot. */
     private boolean isKnown(String host) {
-        String name = host.toLowerCase(Locale.ROOT);
+        String name = LowerCase.of(host);
         return name.indexOf('.') < 0 || ownNames.contains(name) || AddressRange.address(literal(name)).isPresent()
                 || domains.stream().anyMatch(domain -> ("." + name).endsWith("." + domain));
     }

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +14,7 @@ import java.util.stream.Collectors;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.policy.DrivePolicy;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
@@ -110,7 +110,7 @@ public final class ProtocolFilter extends HttpFilter {
 
     /** Returns the protocols of the request's host name; null if it is not a dedicated one. */
     private ProtocolGroup ofDomain(HttpServletRequest request) {
-        return domains.keySet().stream().filter(end -> ("." + request.getServerName().toLowerCase(Locale.ROOT))
+        return domains.keySet().stream().filter(end -> ("." + LowerCase.of(request.getServerName()))
                 .endsWith(end)).findFirst().map(domains::get).orElse(null);
     }
 

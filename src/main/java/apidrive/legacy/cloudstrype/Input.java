@@ -1,10 +1,10 @@
 package apidrive.legacy.cloudstrype;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.common.text.LowerCase;
 import apidrive.http.form.Form;
 
 /** The fields of a request's body. A field can have several spellings, and counts as missing if it is empty. */
@@ -49,7 +49,7 @@ public record Input(Form form) {
 
     /** Throws {@link InvalidField} for values other than true and false. */
     public Optional<Boolean> flag(String name) {
-        return text(name).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
+        return text(name).map(text -> switch (LowerCase.of(text)) {
             case "true", "1" -> true;
             case "false", "0" -> false;
             default -> throw new InvalidField(name, "must be true or false");

@@ -1,8 +1,9 @@
 package apidrive.legacy.dtfc;
 
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** The HTTP methods of dtfc, each of which an administrator can turn off. */
 public enum DtfcMethod {
@@ -26,7 +27,7 @@ public enum DtfcMethod {
 
     /** Returns the name in lower case, as administrators write it. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Returns the text of the error while the method is turned off. */

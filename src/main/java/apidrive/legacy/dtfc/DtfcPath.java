@@ -1,8 +1,9 @@
 package apidrive.legacy.dtfc;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
+import apidrive.common.text.LowerCase;
 
 /**
  * A path of dtfc: {@code /first} or {@code /first/option}.
@@ -27,7 +28,7 @@ record DtfcPath(String first, Optional<String> option) {
 
     /** Returns the hash in lower case; empty if {@link #first} is not a hash. */
     Optional<String> sha512() {
-        return SHA512.matcher(first).matches() ? Optional.of(first.toLowerCase(Locale.ROOT)) : Optional.empty();
+        return SHA512.matcher(first).matches() ? Optional.of(LowerCase.of(first)) : Optional.empty();
     }
 
     boolean has(String wanted) {

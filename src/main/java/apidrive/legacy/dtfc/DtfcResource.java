@@ -3,12 +3,12 @@ package apidrive.legacy.dtfc;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.api.admin.AuditedActions;
 import apidrive.common.sql.Database;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
@@ -106,6 +106,6 @@ public final class DtfcResource {
         if (!SHA512.matcher(text).matches()) {
             throw MALFORMED.because("'" + text + "' is not a SHA-512 of 128 hexadecimal digits");
         }
-        return text.toLowerCase(Locale.ROOT);
+        return LowerCase.of(text);
     }
 }

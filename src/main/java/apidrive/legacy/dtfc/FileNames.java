@@ -1,10 +1,10 @@
 package apidrive.legacy.dtfc;
 
 import java.text.Normalizer;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.tree.Label;
 import apidrive.drive.upload.MediaTypes;
 
@@ -23,7 +23,7 @@ final class FileNames {
 
     /** Returns the file name as dtfc writes it; empty if no character is left. */
     static String sanitize(String name) {
-        String text = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT).replace("..", "").strip();
+        String text = LowerCase.of(name.substring(name.lastIndexOf('/') + 1)).replace("..", "").strip();
         for (Map.Entry<String, String> letter : LETTERS.entrySet()) {
             text = text.replace(letter.getKey(), letter.getValue());
         }

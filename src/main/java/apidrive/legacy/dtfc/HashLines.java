@@ -4,8 +4,9 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** Reads a sorted list of SHA-512s, one in each line. Lines may be blank, and hashes may be repeated. */
 final class HashLines {
@@ -32,7 +33,7 @@ final class HashLines {
             if (read >= 0 && read != '\n') {
                 line.append((char) read);
             } else if (!line.toString().isBlank()) {
-                return Optional.of(validate(line.toString().strip().toLowerCase(Locale.ROOT)));
+                return Optional.of(validate(LowerCase.of(line.toString().strip())));
             } else {
                 line.setLength(0);
             }

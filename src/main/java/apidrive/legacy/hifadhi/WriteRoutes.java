@@ -5,13 +5,13 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import apidrive.cluster.status.Capacity;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
@@ -91,7 +91,7 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
 
     private static HifadhiSpace.Target target(HifadhiRequest request) {
         QueryString file = newFile(request);
-        String mode = request.form().text("mode").orElse("public").toLowerCase(Locale.ROOT);
+        String mode = LowerCase.of(request.form().text("mode").orElse("public"));
         if (!mode.equals("public") && !mode.equals("private")) {
             throw MALFORMED.because("Invalid Mode (Options) -> private | public ");
         }

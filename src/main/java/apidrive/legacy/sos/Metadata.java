@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.HeaderText;
 import jakarta.servlet.http.HttpServletRequest;
@@ -86,14 +86,14 @@ final class Metadata {
      * begin with it.
      */
     static boolean isMetadata(String name) {
-        String lower = name.toLowerCase(Locale.ROOT);
+        String lower = LowerCase.of(name);
         return NAME.matcher(lower).matches() && IGNORED.stream().flatMap(List::stream)
                 .noneMatch(ignored -> ignored.endsWith("-") ? lower.startsWith(ignored) : lower.equals(ignored));
     }
 
     /** Writes each word of the name with a capital letter, as SOS does. */
     static String canonical(String name) {
-        StringBuilder canonical = new StringBuilder(name.toLowerCase(Locale.ROOT));
+        StringBuilder canonical = new StringBuilder(LowerCase.of(name));
         for (int i = 0; i < canonical.length(); i++) {
             if (i == 0 || canonical.charAt(i - 1) == '-') {
                 canonical.setCharAt(i, Character.toUpperCase(canonical.charAt(i)));

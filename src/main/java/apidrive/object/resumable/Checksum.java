@@ -6,9 +6,9 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Digest;
 
 /**
@@ -25,7 +25,7 @@ public record Checksum(String algorithm, byte[] expected) {
     /** Reads the name of the algorithm, a space and the digest in base64. Throws MALFORMED. */
     public static Checksum parse(String text) {
         String[] parts = text.strip().split(" ", 2);
-        String algorithm = ALGORITHMS.get(parts[0].toLowerCase(Locale.ROOT));
+        String algorithm = ALGORITHMS.get(LowerCase.of(parts[0]));
         if (algorithm == null || parts.length < 2) {
             throw MALFORMED.because("the checksum is not one of " + String.join(", ", NAMES)
                     + " and a digest in base64");

@@ -1,5 +1,6 @@
 package apidrive.parser.text;
 
+import apidrive.common.text.LowerCase;
 import com.google.common.primitives.Doubles;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -10,7 +11,6 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -83,7 +83,7 @@ final class NumberFormats {
 
     private static Kind kindOfCode(String code) {
         String symbols = LITERALS.matcher(code).replaceAll("");
-        boolean isDuration = code.toLowerCase(Locale.ROOT).contains("[h");
+        boolean isDuration = LowerCase.of(code).contains("[h");
         if (!isDuration && DATE_LETTER.matcher(symbols).find()) {
             return Kind.DATE;
         }

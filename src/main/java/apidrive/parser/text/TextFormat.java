@@ -1,10 +1,11 @@
 package apidrive.parser.text;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import apidrive.common.text.LowerCase;
 
 /** The kinds of files that have text. */
 public enum TextFormat {
@@ -34,8 +35,8 @@ public enum TextFormat {
      * clients store every file as {@code application/octet-stream}, and Windows calls CSV an Excel file.
      */
     public static Optional<TextFormat> of(String name, String mediaType) {
-        String lowerName = name.toLowerCase(Locale.ROOT);
-        String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        String lowerName = LowerCase.of(name);
+        String type = LowerCase.of(mediaType.split(";", 2)[0].strip());
         return find(format -> format.extensions.matcher(lowerName).matches())
                 .or(() -> find(format -> format.mediaTypes.matcher(type).matches()))
                 .or(() -> PLAIN_NAME.matcher(lowerName).matches() ? Optional.of(PLAIN) : Optional.empty());

@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -22,6 +21,7 @@ import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -169,7 +169,7 @@ public final class CloudHttp implements AutoCloseable {
         }
         Map<String, String> headers = new HashMap<>();
         for (Header header : answer.getHeaders()) {
-            headers.putIfAbsent(header.getName().toLowerCase(Locale.ROOT), header.getValue());
+            headers.putIfAbsent(LowerCase.of(header.getName()), header.getValue());
         }
         return new CloudReply(host, answer.getCode(), headers, body);
     }

@@ -3,11 +3,11 @@ package apidrive.piece.cloud;
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.piece.ByteStore;
 import org.apache.hc.core5.http.HttpStatus;
 
@@ -19,7 +19,7 @@ import org.apache.hc.core5.http.HttpStatus;
  */
 public record CloudReply(String host, int status, Map<String, String> headers, byte[] body) {
     Optional<String> header(String name) {
-        return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
+        return Optional.ofNullable(headers.get(LowerCase.of(name)));
     }
 
     /** Returns the body of a download. Throws STORE_UNAVAILABLE for an error, and for a web page. */

@@ -2,11 +2,11 @@ package apidrive.piece.desktop;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
 import apidrive.directory.store.StoreAddress;
@@ -23,7 +23,7 @@ public enum DesktopClient {
 
     /** The name in the API and in the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Reads {@link #text()}; empty for any other text. */

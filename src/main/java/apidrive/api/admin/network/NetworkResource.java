@@ -6,7 +6,6 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 import apidrive.api.admin.AuditedActions;
@@ -16,6 +15,7 @@ import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.member.RejectionReason;
 import apidrive.cluster.membership.member.ServerState;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
@@ -137,7 +137,7 @@ public final class NetworkResource {
     /** Converts WRONG_KEY to WrongKey. */
     private static String toPascalCase(String constant) {
         return Arrays.stream(constant.split("_"))
-                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .map(word -> word.charAt(0) + LowerCase.of(word.substring(1)))
                 .reduce("", String::concat);
     }
 }

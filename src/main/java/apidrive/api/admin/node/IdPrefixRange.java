@@ -1,9 +1,10 @@
 package apidrive.api.admin.node;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+
+import apidrive.common.text.LowerCase;
 
 /** The ids with a common hexadecimal prefix: above {@code after} and up to {@code last}, in PostgreSQL's order. */
 record IdPrefixRange(UUID after, UUID last) {
@@ -12,7 +13,7 @@ record IdPrefixRange(UUID after, UUID last) {
 
     /** Parses an id or a prefix of one, ignoring hyphens, braces and case; empty if the text is neither. */
     static Optional<IdPrefixRange> of(String prefix) {
-        String digits = prefix.strip().replace("-", "").replace("{", "").replace("}", "").toLowerCase(Locale.ROOT);
+        String digits = LowerCase.of(prefix.strip().replace("-", "").replace("{", "").replace("}", ""));
         if (!PREFIX.matcher(digits).matches()) {
             return Optional.empty();
         }

@@ -3,7 +3,6 @@ package apidrive.api.admin.node;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 import apidrive.api.node.NodeResource;
 import apidrive.chunk.ChunkService;
@@ -13,6 +12,7 @@ import apidrive.cluster.membership.member.ServerState;
 import apidrive.common.config.Setting;
 import apidrive.common.config.SettingGroup;
 import apidrive.common.config.Settings;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.parser.picture.Converter;
@@ -78,7 +78,7 @@ public final class NodeAdminResource {
     private Document describe(Setting setting, SettingGroup group) {
         return new Document().with("Key", setting.environmentKey()).with("Group", group.title())
                 .with("Value", settings.redactedText(setting)).with("Default", setting.defaultValue())
-                .with("Origin", settings.value(setting).origin().name().toLowerCase(Locale.ROOT))
+                .with("Origin", LowerCase.of(settings.value(setting).origin().name()))
                 .with("Meaning", setting.meaning());
     }
 }

@@ -1,13 +1,13 @@
 package apidrive.api.s3.convert;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.text.LowerCase;
 import apidrive.common.xml.XmlElement;
 
 /**
@@ -52,8 +52,8 @@ public record CorsRule(Optional<String> id, List<String> origins, List<String> m
     }
 
     private static boolean matches(List<String> patterns, String text) {
-        String sent = text.toLowerCase(Locale.ROOT);
-        return patterns.stream().map(pattern -> pattern.toLowerCase(Locale.ROOT).split("\\*", -1))
+        String sent = LowerCase.of(text);
+        return patterns.stream().map(pattern -> LowerCase.of(pattern).split("\\*", -1))
                 .anyMatch(ends -> ends.length == 1 ? sent.equals(ends[0])
                         : sent.startsWith(ends[0]) && sent.substring(ends[0].length()).endsWith(ends[1]));
     }

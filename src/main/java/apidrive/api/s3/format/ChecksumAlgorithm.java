@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Digest;
 
 /** The algorithms of the {@code x-amz-checksum-} headers. Values are written in Base64. */
@@ -40,7 +40,7 @@ public enum ChecksumAlgorithm {
     }
 
     public String header() {
-        return "x-amz-checksum-" + name().toLowerCase(Locale.ROOT);
+        return "x-amz-checksum-" + LowerCase.of(name());
     }
 
     public String element() {

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -104,7 +104,7 @@ public record PostPolicy(Instant expiration, List<Condition> conditions, long mi
         if (!isPrefix && !terms.get(0).equalsIgnoreCase("eq") || !terms.get(1).startsWith("$")) {
             throw invalid("A condition is eq or starts-with, and names a field with $.");
         }
-        return new Condition(terms.get(1).substring(1).toLowerCase(Locale.ROOT), isPrefix, terms.get(2));
+        return new Condition(LowerCase.of(terms.get(1).substring(1)), isPrefix, terms.get(2));
     }
 
     private static long size(String digits) {

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.LowerCase;
 import apidrive.http.FileUrl;
 import apidrive.http.form.Form;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,7 +40,7 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
     public static RequestHead of(HttpServletRequest request, S3Address address) {
         Map<String, String> headers = new HashMap<>();
         for (String name : Collections.list(request.getHeaderNames())) {
-            headers.put(name.toLowerCase(Locale.ROOT), String.join(",", Collections.list(request.getHeaders(name))));
+            headers.put(LowerCase.of(name), String.join(",", Collections.list(request.getHeaders(name))));
         }
         String query = Objects.requireNonNullElse(request.getQueryString(), "");
         Map<String, String> parameters = new HashMap<>();
@@ -82,7 +83,7 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
     public SortedMap<String, String> allHeaders() {
         SortedMap<String, String> all = new TreeMap<>(headers);
         parameters.forEach((sentName, value) -> {
-            String name = sentName.toLowerCase(Locale.ROOT);
+            String name = LowerCase.of(sentName);
             if (name.startsWith(AMZ) && !EMPTY_CHECKSUM.equals(Map.entry(name, value))) {
                 all.put(name, headerValue(name, value));
             }
@@ -96,7 +97,7 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
         if (type.length < 2) {
             return Optional.empty();
         }
-        String lower = type[1].toLowerCase(Locale.ROOT);
+        String lower = LowerCase.of(type[1]);
         Map<String, String> other = new HashMap<>(headers);
         other.put("content-type",
                 type[0] + "charset=" + (type[1].equals(lower) ? lower.toUpperCase(Locale.ROOT) : lower));

@@ -1,9 +1,9 @@
 package apidrive.api.s3.request;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.common.text.LowerCase;
 import apidrive.http.RequestPath;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -30,7 +30,7 @@ public record S3Address(String prefix, String path, Optional<String> bucket, Str
     }
 
     private static Optional<String> bucketOfHost(HttpServletRequest request, String domain) {
-        return Optional.of(request.getServerName().toLowerCase(Locale.ROOT))
+        return Optional.of(LowerCase.of(request.getServerName()))
                 .filter(host -> host.endsWith("." + domain))
                 .map(host -> host.substring(0, host.length() - domain.length() - 1));
     }

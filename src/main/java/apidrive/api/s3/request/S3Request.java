@@ -2,10 +2,10 @@ package apidrive.api.s3.request;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.account.Identity;
 
 /**
@@ -20,7 +20,7 @@ public record S3Request(Optional<Identity> identity, String method, String bucke
         Map<String, String> headers, Map<String, String> parameters, VerifiedBody body) {
 
     public Optional<String> header(String name) {
-        return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
+        return Optional.ofNullable(headers.get(LowerCase.of(name)));
     }
 
     public Optional<String> parameter(String name) {

@@ -1,8 +1,9 @@
 package apidrive.cluster.membership.member;
 
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.text.LowerCase;
 
 /** The state shown to users: the observed state if a server is suspect or dead, otherwise its announced state. */
 public enum ServerState {
@@ -37,6 +38,6 @@ public enum ServerState {
 
     /** In lower case with hyphens: {@code read-only}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LowerCase.of(name()).replace('_', '-');
     }
 }

@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -18,6 +17,7 @@ import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 
@@ -101,7 +101,7 @@ public enum ReplicaRpc {
 
     /** Returns the path relative to the servlet context. */
     public String path() {
-        return "/api/peer/" + name().toLowerCase(Locale.ROOT);
+        return "/api/peer/" + LowerCase.of(name());
     }
 
     /** Returns the route through which peers call {@code replicaStore}. */

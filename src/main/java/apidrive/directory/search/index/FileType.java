@@ -3,11 +3,12 @@ package apidrive.directory.search.index;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import apidrive.common.text.LowerCase;
 
 /** The types by which a search filters. The extension decides first, because many clients send no media type. */
 public enum FileType {
@@ -39,7 +40,7 @@ public enum FileType {
 
     /** The name in the API and the database. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return LowerCase.of(name());
     }
 
     /** Returns the type of a file, whose name and media type are in lower case; empty if it has none of these. */

@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.LowerCase;
+
 /** Removes the differences that a search ignores: case, accents, and the form of Unicode (UAX #15). */
 public final class Spelling {
     /**
@@ -15,7 +17,7 @@ public final class Spelling {
             "[\\p{Mn}&&[\\x{300}-\\x{36f}\\x{591}-\\x{5c7}\\x{64b}-\\x{670}\\x{fe00}-\\x{fe0f}]]|\\p{Cf}");
     /** Characters that Unicode does not decompose. */
     private static final Map<String, String> REPLACED = Map.of("ø", "o", "ł", "l", "đ", "d", "ð", "d", "ħ", "h",
-            "æ", "ae", "œ", "oe", "ß", "ss", "ς", "σ", "’", "'");
+            "æ", "ae", "œ", "oe", "ß", "ss", "’", "'");
     private static final Pattern REPLACEABLE = Pattern.compile(String.join("|", REPLACED.keySet()));
     private static final int LAST_ASCII = 127;
 
@@ -28,10 +30,10 @@ public final class Spelling {
      */
     public static String normalize(String text) {
         if (isAscii(text)) {
-            return text.toLowerCase(Locale.ROOT);
+            return LowerCase.of(text);
         }
         String plain = IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
-        String lower = plain.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);  // both, for the dotless i
+        String lower = LowerCase.of(plain.toUpperCase(Locale.ROOT));  // both, for the dotless i
         return Normalizer.normalize(REPLACEABLE.matcher(lower).replaceAll(found -> REPLACED.get(found.group())),
                 Normalizer.Form.NFC);
     }

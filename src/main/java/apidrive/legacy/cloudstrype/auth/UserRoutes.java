@@ -4,10 +4,10 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.account.Account;
@@ -72,7 +72,7 @@ record UserRoutes(AuthParts parts) {
 
     /** Derives an unused name from an e-mail address: Cloudstrype's users had no names, but a space needs one. */
     private String freeName(String email) {
-        String letters = email.toLowerCase(Locale.ROOT).replaceAll("@.*|[^a-z0-9]", "");
+        String letters = LowerCase.of(email).replaceAll("@.*|[^a-z0-9]", "");
         String stem = letters.substring(0, Math.min(letters.length(), MAX_STEM));
         boolean isFree = !stem.isEmpty() && !FilePath.isPublic(stem) && parts.accounts().findByName(stem).isEmpty();
         return isFree ? stem : stem + UUID.randomUUID().toString().substring(0, SUFFIX_DIGITS);

@@ -1,13 +1,13 @@
 package apidrive.legacy.cloudstrype.files;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.DriveRequest;
 import apidrive.legacy.cloudstrype.InvalidField;
 
@@ -22,7 +22,7 @@ record Durability(Optional<Integer> copies, boolean isMirrored) {
 
     /** Reads the field {@code durability}, or else {@code replicas}. Throws MALFORMED and {@link InvalidField}. */
     static Durability of(Function<String, Optional<String>> fields) {
-        return fields.apply("durability").map(text -> parse(text.strip().toLowerCase(Locale.ROOT)))
+        return fields.apply("durability").map(text -> parse(LowerCase.of(text.strip())))
                 .or(() -> fields.apply("replicas").map(text -> mirrored(text.strip())))
                 .orElse(new Durability(Optional.empty(), false));
     }

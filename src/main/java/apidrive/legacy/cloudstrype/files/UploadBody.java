@@ -6,11 +6,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.common.text.LowerCase;
 import apidrive.common.tree.Label;
 import apidrive.drive.upload.MediaTypes;
 import apidrive.http.UploadRequest;
@@ -54,7 +54,7 @@ final class UploadBody {
     /** Reads a multipart form, or takes any other body as the bytes. */
     static UploadBody multipartOrRaw(Call call) throws IOException {
         HttpServletRequest request = call.request();
-        if (String.valueOf(request.getHeader("Content-Type")).toLowerCase(Locale.ROOT).startsWith("multipart/")) {
+        if (LowerCase.of(String.valueOf(request.getHeader("Content-Type"))).startsWith("multipart/")) {
             return multipart(call);
         }
         Label label = UploadRequest.of(request, null).label();
