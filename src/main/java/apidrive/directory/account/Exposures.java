@@ -16,8 +16,8 @@ import apidrive.directory.origin.Suspension;
 
 /**
  * The accounts in which an administrator could have signed in without the owner noticing: through a server that the
- * administrator named for an identity provider, or through a link to another person. The calling method owns the
- * transaction.
+ * administrator named for an identity provider, through a link to another person, or through a password that the
+ * owner never needs. The calling method owns the transaction.
  *
  * <p>Only administrators lose their access while the server stays in the settings. Ending that of all accounts was
  * rejected: after a real move of the server, one forgotten password would disconnect all devices of the company.
@@ -32,6 +32,12 @@ public final class Exposures {
             INSERT INTO directory.exposure (account, sponsor, server)
             SELECT ?, unnest(sponsors || name), '' FROM directory.account WHERE account = ?::uuid
                 ON CONFLICT DO NOTHING""";
+    /** It counts as a server that is not in the settings, so a reset also ends it for an account that was demoted. */
+    private static final String RECORD_PASSWORD = """
+            INSERT INTO directory.exposure (account, sponsor, server, since)
+            SELECT account, unnest(sponsors), 'password link', COALESCE(reset_at, 'epoch')
+              FROM directory.account WHERE account = ? ON CONFLICT DO NOTHING""";
+    private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
     /** A sign-in holds this lock while it records its exposure. */
     private static final String LOCK_PROVIDERS = "SELECT FROM directory.provider ORDER BY kind FOR NO KEY UPDATE";
     /**
@@ -87,6 +93,18 @@ public final class Exposures {
     /** Records that an administrator has linked an account; {@code sponsor} is empty if no account answers for it. */
     public static void recordLink(Connection connection, UUID account, Optional<UUID> sponsor) throws SQLException {
         Sql.run(connection, RECORD_LINK, account, sponsor.orElse(null));
+    }
+
+    /** Records that any sponsor may have chosen the first password of an account, or that of its last reset. */
+    public static void recordPassword(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, RECORD_PASSWORD, account);
+    }
+
+    /** An owner without a provider notices a stranger's password, and asks for another reset. */
+    static void recordPasswordIfLinked(Connection connection, UUID account) throws SQLException {
+        if (Sql.first(connection, IS_LINKED, row -> true, account).isPresent()) {
+            recordPassword(connection, account);
+        }
     }
 
     /**

@@ -217,6 +217,7 @@ public final class Passwords {
                 revocation.endEverything(link.isMailed());
             }
             suspendAppointees(connection, account, issuer, device.client());
+            Exposures.recordPasswordIfLinked(connection, account.id());
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });

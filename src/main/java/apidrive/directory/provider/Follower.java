@@ -67,6 +67,8 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
                  WHERE account = ? AND kind <> ? AND team.account = ANY (memberships))""";
     private static final String APPOINTED_BY_OTHER =
             "SELECT FROM directory.provider_link WHERE account = ? AND kind <> ? AND made_administrator";
+    private static final String RIGHTS_SUSPENDED =
+            "SELECT FROM directory.origin WHERE kind = 'administrator' AND person = ? AND needs_review";
     private static final String OTHER_ADMINISTRATOR =
             "SELECT FROM directory.account WHERE is_administrator AND NOT is_disabled AND account <> ? LIMIT 1";
     /** A reset of an account that has changed the provider then suspends the administrators that it has made. */
@@ -187,7 +189,8 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     /** Returns whether the account has its rights from the provider. The last administrator of a drive stays one. */
     private boolean followAdministrators(Account account, Set<String> groups, Link.Given given) throws SQLException {
         if (provider.groups().appoints(groups)) {
-            if (!account.isAdministrator() && !provider.isSuspended()) {
+            if (!account.isAdministrator() && !provider.isSuspended()
+                    && Sql.first(connection, RIGHTS_SUSPENDED, row -> true, account.id()).isEmpty()) {
                 Accounts.setAdministrator(connection, account.name(), true, actor);
                 Origins.inherit(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), provider.id());
                 return true;

@@ -112,6 +112,9 @@ public final class ProviderLinks {
         }
         Sql.run(connection, DELETE_FORMER, provider.kind().text(), account.id(), provider.issuer());
         if (!actor.account().equals(Optional.of(account.id()))) {
+            if (account.isAdministrator() && account.hasPassword()) {
+                Exposures.recordPassword(connection, account.id());  // its tokens stay, and go on administering
+            }
             Exposures.recordLink(connection, account.id(),
                     Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor));
             ExternalSignIn.endOtherSignIns(connection, account.id());

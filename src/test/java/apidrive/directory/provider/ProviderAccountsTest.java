@@ -430,6 +430,53 @@ class ProviderAccountsTest {
         assertThat(works(stolen)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reset_ends_the_access_to_its_issuer_through_a_password_link(boolean isUnlinkedMeanwhile) {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        signIn(PROVIDER, "boss", "admins");
+        if (isUnlinkedMeanwhile) {
+            links.unlink(OIDC, "boss", victim);
+        }
+        Sessions.Opened thief = setPassword("boss", victim);
+        String stolen = token(thief);
+        if (isUnlinkedMeanwhile) {
+            links.link(OIDC, "boss", Optional.of("boss"), root);
+        }
+        Sessions.Opened boss = signIn(PROVIDER, "boss", "admins");
+
+        passwords.links().create("victim", true, actor(boss));
+
+        assertThat(works(thief)).isFalse();
+        assertThat(works(stolen)).isFalse();
+        assertThat(accounts.get("boss").hasPassword()).isFalse();
+        assertThat(works(boss)).isTrue();
+    }
+
+    @Test
+    void a_reset_ends_the_password_that_an_intruder_gave_to_a_person_of_the_provider() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        signIn(PROVIDER, "wanda");
+        setPassword("wanda", victim);
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(accounts.get("wanda").hasPassword()).isFalse();
+    }
+
+    @Test
+    void a_sign_in_does_not_end_the_suspension_of_an_administrator() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        signIn(PROVIDER, "boss", "admins");
+        setPassword("boss", victim);
+        passwords.links().create("victim", true, root);
+
+        assertThat(admit("boss", "boss", "admins").isAdministrator()).isFalse();
+        new Reviews(runner, null).keep(Optional.empty(), true, root);
+        assertThat(admit("boss", "boss", "admins").isAdministrator()).isTrue();
+        assertThat(admit("boss", "boss").isAdministrator()).as("the provider still decides").isFalse();
+    }
+
     @Test
     void a_token_from_a_demoted_administrator_never_administers_again() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
@@ -513,6 +560,11 @@ class ProviderAccountsTest {
     private Sessions.Opened signIn(Provider provider, String name, String... groups) {
         return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER,
                 providers.now());
+    }
+
+    private Sessions.Opened setPassword(String name, Audit.Actor creator) {
+        return passwords.useLink(passwords.links().create(name, false, creator).orElseThrow().token().text(),
+                "ladder violet quarry mint", Optional.empty(), BROWSER);
     }
 
     private String token(Sessions.Opened session) {

@@ -1,0 +1,2 @@
+COMMENT ON COLUMN directory.exposure.server IS
+    'The server that they named, as in provider; empty: they made a link; "password link": they could set a password';
