@@ -72,8 +72,8 @@ public final class Passwords {
         }
         return database.inTransaction(connection -> {
             if (verified.credential().isEmpty()) {
-                LdapAccounts.requireLinked(connection, account);
                 ExternalSignIn.requireNoResetSince(connection, account, verified.askedAt().orElseThrow());
+                LdapAccounts.requireLinked(connection, account);
             }
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in",
                     account.hasSecondFactor() ? "by password and second factor" : "by password");

@@ -34,9 +34,10 @@ public record Leavers(Database database, Provider provider) {
     /** Disables the account of a person, if there is one. It keeps its files, groups and credentials. */
     public void disable(String subject) {
         database.run(connection -> {
+            Optional<String> name = findAccount(connection, subject);
+            boolean isEnabled = name.isPresent() && !Accounts.lockForRevocation(connection, name.get()).isDisabled();
             ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
-            Optional<String> name = Link.find(connection, provider.kind(), subject).flatMap(Link::account);
-            if (name.isPresent() && !Accounts.lockForRevocation(connection, name.get()).isDisabled()) {
+            if (isEnabled && findAccount(connection, subject).equals(name)) {
                 Accounts.setDisabled(connection, name.get(), true, ACTOR);
                 Sql.run(connection, MARK, name.get());
             }
@@ -46,14 +47,18 @@ public record Leavers(Database database, Provider provider) {
     /** Enables the account of a person, if {@link #disable} was the last to decide. */
     public void enable(String subject) {
         database.autocommit(connection -> findLeft(connection, subject)).ifPresent(name -> database.run(connection -> {
-            ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             Origins.Target account =
                     Origins.Target.of(OriginKind.ACCOUNT, Accounts.lockForRevocation(connection, name).id());
+            ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             if (findLeft(connection, subject).equals(Optional.of(name))) {
                 Accounts.setDisabled(connection, name, false, ACTOR);
                 Origins.inherit(connection, account, row.id());
             }
         }));
+    }
+
+    private Optional<String> findAccount(Connection connection, String subject) throws SQLException {
+        return Link.find(connection, provider.kind(), subject).flatMap(Link::account);
     }
 
     private Optional<String> findLeft(Connection connection, String subject) throws SQLException {

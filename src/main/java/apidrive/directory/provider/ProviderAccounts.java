@@ -96,10 +96,10 @@ public final class ProviderAccounts {
      */
     public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device, Instant beganAt) {
         return database.inTransaction(connection -> {
+            ExternalSignIn.requireNoResetSince(connection, account, beganAt);
             if (Sql.first(connection, IS_LINKED, row -> true, kind.text(), account.id()).isEmpty()) {
                 throw FORBIDDEN.because("single sign-on has just been changed or turned off");
             }
-            ExternalSignIn.requireNoResetSince(connection, account, beganAt);
             return ExternalSignIn.openByProvider(connection, account, kind.text(), device);
         });
     }

@@ -11,13 +11,15 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
 /**
  * A provider whose row the transaction has locked. All changes of its settings, links and groups take this lock, so
- * they run one at a time, and none passes a suspension.
+ * they run one at a time, and none passes a suspension. Sign-ins and jobs lock their account first, as a reset does:
+ * its owner can keep it locked, and must not hold up the sign-ins of others.
  */
 record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, GroupRules groups, boolean isSuspended) {
     private static final String LOCK = "SELECT * FROM directory.provider WHERE kind = ? FOR NO KEY UPDATE";
@@ -50,8 +52,18 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
                 .orElseThrow(ProviderRow::changed);
     }
 
-    /** Locks a provider whose server has just answered. Throws FORBIDDEN if it is suspended, or has another by now. */
+    /**
+     * Locks a person's account, with its spaces if the groups have changed, and then the provider whose server has
+     * just named the person. Throws FORBIDDEN if that is suspended, or has another server by now.
+     */
     static ProviderRow lockActive(Connection connection, Provider asked, Person person) throws SQLException {
+        Optional<Link> link = Link.find(connection, asked.kind(), person.subject());
+        Optional<String> account = link.flatMap(Link::account);
+        if (account.isPresent() && link.get().person().groups().equals(person.groups())) {
+            Accounts.lock(connection, account.get());
+        } else if (account.isPresent()) {
+            Accounts.lockForRevocation(connection, account.get());
+        }
         return Optional.of(lockActive(connection, asked.kind(), person.issuer()))
                 .filter(row -> row.server.equals(asked.server())).orElseThrow(ProviderRow::changed);
     }

@@ -8,14 +8,19 @@ import static apidrive.directory.provider.ProviderKind.LDAP;
 import static apidrive.directory.provider.ProviderKind.OIDC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
+import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
@@ -475,6 +480,35 @@ class ProviderAccountsTest {
         new Reviews(runner, null).keep(Optional.empty(), true, root);
         assertThat(admit("boss", "boss", "admins").isAdministrator()).isTrue();
         assertThat(admit("boss", "boss").isAdministrator()).as("the provider still decides").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"admit", "open", "leave a group", "disable"})
+    void waiting_for_one_account_delays_no_other_sign_in(String step) throws SQLException {
+        Account eve = admit("eve", "eve", "sales");
+        CompletableFuture<Void> waiting;
+        try (Connection holder = database.runner().getConnection()) {
+            holder.setAutoCommit(false);
+            if (step.equals("admit") || step.equals("open")) {
+                Accounts.lock(holder, "eve");
+            } else {
+                Spaces.stopChanges(holder, "eve");
+            }
+            waiting = CompletableFuture.runAsync(switch (step) {
+                case "admit" -> () -> admit("eve", "eve", "sales");
+                case "open" -> () -> openSession(eve);
+                case "disable" -> () -> new Leavers(runner, PROVIDER).disable("eve");
+                default -> () -> people.update(PROVIDER, person("eve", "eve"));
+            });
+            await().until(() -> database.number("""
+                    SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                     WHERE datname = current_database() AND NOT granted""") > 0);
+
+            database.execute("SELECT FROM directory.provider FOR NO KEY UPDATE NOWAIT");
+            assertThat(works(signIn(PROVIDER, "ada", "sales"))).isTrue();
+            holder.rollback();
+        }
+        waiting.join();
     }
 
     @Test
