@@ -2,16 +2,18 @@ package apidrive.directory.log;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Action;
 import apidrive.directory.search.index.NameIndex;
 import org.slf4j.Logger;
@@ -25,11 +27,14 @@ public final class Fold {
     private static final int MAX_LOADED = 20_000;
     private static final int SMALL_BATCH = 50;
     private static final int BATCHES_OF_READER = 4;  // about a second; the job does the rest
+    private static final Duration TIME_OF_READER = Duration.ofSeconds(5);  // a batch of long names takes more
+    private static final Duration WAIT_OF_READER = Duration.ofSeconds(2);  // for the folds of others
+    private static final Duration POLL = Duration.ofMillis(5);  // plus a tenth of the time so far
     private static final int LOCK_CLASS = 0x666f6c64;  // "fold"; the locks of spaces have one key, and never collide
 
     private static final String IF_WAITING =
             "SELECT space FROM directory.space WHERE name = ? AND directory.has_waiting_rows(space)";
-    private static final String LIMIT_WAIT = "SET LOCAL lock_timeout = '2s'";
+    private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
     private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
     private static final String WAITING = """
             SELECT number, entry, is_folder, action FROM directory.change
@@ -72,15 +77,41 @@ public final class Fold {
     public static boolean catchUp(Database database, String space) {
         Optional<Integer> waiting = database.first(IF_WAITING, row -> row.getInt(1), space);
         try {
-            return waiting.isEmpty() || IntStream.range(0, BATCHES_OF_READER).anyMatch(batch ->
-                    database.inTransactionByIndex(connection -> {
-                        Sql.run(connection, LIMIT_WAIT);
-                        return run(connection, waiting.get());
-                    }));
+            return waiting.isEmpty() || runAsReader(database, waiting.get());
         } catch (SqlFailure | ProblemException e) {
             LOG.debug("a reader could not fold the log space={}", waiting.get(), e);
             return false;
         }
+    }
+
+    /**
+     * Waits for another fold without a connection. An account can share a folder with all others, and keep the folds
+     * of its space slow, so their apps could otherwise occupy all connections.
+     */
+    private static boolean runAsReader(Database database, int space) {
+        long start = System.nanoTime();
+        int batches = 0;
+        while (batches < BATCHES_OF_READER && System.nanoTime() - start < TIME_OF_READER.toNanos()) {
+            Optional<Boolean> isCurrent = database.inTransactionByIndex(connection -> tryRun(connection, space));
+            Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+            if (isCurrent.orElse(false)) {
+                return true;
+            } else if (isCurrent.isPresent()) {
+                batches++;
+            } else if (elapsed.compareTo(WAIT_OF_READER) > 0 || !Threads.sleep(POLL.plus(elapsed.dividedBy(10)))) {
+                break;
+            }
+        }
+        return false;
+    }
+
+    /** Returns empty if another fold of the space is running. */
+    private static Optional<Boolean> tryRun(Connection connection, int space) throws SQLException {
+        if (!Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), space).orElseThrow()) {
+            return Optional.empty();
+        }
+        TimeLimit.setStatementTimeout(connection, TIME_OF_READER);
+        return Optional.of(TimeLimit.run(connection, TIME_OF_READER, same -> run(same, space, BATCH)));
     }
 
     /**

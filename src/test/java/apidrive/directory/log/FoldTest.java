@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -77,6 +78,32 @@ class FoldTest {
     @AfterEach
     void close() {
         database.close();
+    }
+
+    @Test
+    void a_reader_that_waits_for_another_fold_returns_its_connection_meanwhile() {
+        database.update("INSERT INTO directory.changed_entry (space, entry) VALUES (?, 1)", space);
+        AtomicInteger returned = new AtomicInteger();
+        Database counting = runner.withListener(hasWritten -> returned.incrementAndGet());
+
+        runner.run(connection -> {
+            Fold.lock(connection, space);
+            assertThat(Fold.catchUp(counting, "ada")).isFalse();
+        });
+
+        assertThat(returned).hasValueGreaterThan(2);
+        assertThat(Fold.catchUp(runner, "ada")).isTrue();
+    }
+
+    @Test
+    void a_reader_leaves_a_slow_batch_to_the_job() {
+        database.update("INSERT INTO directory.changed_entry (space, entry) VALUES (?, 1)", space);
+        database.execute("""
+                CREATE FUNCTION directory.slow() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN PERFORM pg_sleep(20); RETURN NULL; END';
+                CREATE TRIGGER slow BEFORE DELETE ON directory.changed_entry EXECUTE FUNCTION directory.slow()""");
+
+        assertThat(Fold.catchUp(runner, "ada")).isFalse();
     }
 
     @Test
