@@ -29,7 +29,9 @@ public final class CommonPasswords {
         // zxcvbn tries each combination of the symbols that can stand for one letter, which takes much longer
         String checked = password.substring(0, Math.min(password.length(), CHECKED_LENGTH))
                 .replaceAll("[{\\[<]", "(").replace('|', '!');
-        return CHECKS.run(() -> zxcvbn().measure(checked, known).getScore() < MIN_SCORE);
+        // A longer word cannot match, and zxcvbn could take a minute to convert it to lower case.
+        List<String> words = known.stream().filter(word -> word.length() <= CHECKED_LENGTH).toList();
+        return CHECKS.run(() -> zxcvbn().measure(checked, words).getScore() < MIN_SCORE);
     }
 
     private static synchronized Zxcvbn zxcvbn() {

@@ -16,6 +16,7 @@ import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.http.Bodies;
+import com.google.common.base.CharMatcher;
 import org.apache.james.mime4j.MimeException;
 import org.apache.james.mime4j.MimeIOException;
 import org.apache.james.mime4j.stream.DefaultFieldBuilder;
@@ -178,7 +179,10 @@ final class MultipartReader {
         return MALFORMED.because("the multipart body is incomplete or invalid", cause);
     }
 
-    /** A part may have no header (RFC 2046 §5.1.1), but mime4j would parse its blank line as a field. */
+    /**
+     * A part may have no header (RFC 2046 §5.1.1), but mime4j would parse its blank line as a field. It would also
+     * convert types and encodings to lower case, which can take quadratic time, so they count only in ASCII.
+     */
     private static final class OptionalHeader extends DefaultFieldBuilder {
         OptionalHeader() {
             super(STRICT.getMaxHeaderLen());
@@ -186,7 +190,9 @@ final class MultipartReader {
 
         @Override
         public RawField build() throws MimeException {
-            return getRaw().length() == 0 ? null : super.build();
+            RawField field = getRaw().length() == 0 ? null : super.build();
+            return field == null || field.getName().equalsIgnoreCase("Content-Disposition")
+                    || CharMatcher.ascii().matchesAllOf(value(field)) ? field : null;
         }
     }
 

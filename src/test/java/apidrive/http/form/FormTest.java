@@ -2,6 +2,7 @@ package apidrive.http.form;
 
 import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class FormTest {
     private static final String MULTIPART = "multipart/form-data; boundary=edge";
@@ -118,6 +120,16 @@ class FormTest {
                 .isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> read("application/x-www-form-urlencoded", "a&".repeat(1_100)))
                 .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void headers_that_are_slow_to_convert_to_lower_case_cost_little() throws IOException {
+        String slow = new String(("aΣ" + "1".repeat(8_000) + "Σ").getBytes(UTF_8), ISO_8859_1);
+        String part = FIELD.replaceFirst("\n",
+                "\nContent-Type: " + slow + "\r\nContent-Transfer-Encoding: " + slow + "\r\n");
+
+        assertThat(read(MULTIPART, part.repeat(99) + END).text("mode")).contains("private");
     }
 
     @Test
