@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Format;
@@ -26,6 +27,8 @@ public final class ContentNegotiation implements ContainerRequestFilter {
     private static final String CHOICE = "apidrive.format";
     private static final String OR_ANYTHING = ", */*;q=0.1";
     private static final int MAX_RANGES = 50;  // further media ranges in an Accept header are ignored
+    private static final int MAX_PARAMETERS = 5;  // and so are further parameters of a range
+    private static final Pattern QUALITY = Pattern.compile("[01](\\.\\d{0,3})?");
 
     private record Range(String type, double quality) {
     }
@@ -83,7 +86,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
     private static List<Range> ranges(String accept) {
         List<Range> ranges = new ArrayList<>();
         for (String part : accept.split(",", MAX_RANGES + 1)) {
-            String[] pieces = part.split(";");
+            String[] pieces = part.split(";", MAX_PARAMETERS + 2);
             double quality = 1;
             for (int i = 1; i < pieces.length; i++) {
                 String parameter = LowerCase.of(pieces[i].strip());
@@ -91,7 +94,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
                     quality = quality(parameter.substring(2));
                 }
             }
-            if (quality > 0 && ranges.size() < MAX_RANGES && pieces.length > 0) {
+            if (quality > 0 && ranges.size() < MAX_RANGES) {
                 ranges.add(new Range(LowerCase.of(pieces[0].strip()), quality));
             }
         }
@@ -100,6 +103,6 @@ public final class ContentNegotiation implements ContainerRequestFilter {
     }
 
     private static double quality(String text) {
-        return text.matches("[01](\\.\\d{0,3})?") ? Double.parseDouble(text) : 1;
+        return QUALITY.matcher(text).matches() ? Double.parseDouble(text) : 1;
     }
 }

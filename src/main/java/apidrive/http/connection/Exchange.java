@@ -47,7 +47,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     /** The parts that all exchanges share. {@code discarder} is the one thread that reads unwanted bodies. */
     record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Executor discarder,
-            Set<Exchange> open) {
+            Set<Exchange> open, BufferGrowth growth) {
     }
 
     private final Shared shared;
@@ -69,6 +69,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final Turn turn = new Turn();
     private State state = State.RECEIVING;
     private long stateSince;
+    private long mostBuffered;
     private Thread routeThread;
     private boolean mayBlock;
     private boolean hasPermit;
@@ -118,6 +119,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         synchronized (this) {
             change.run();
             next = advance();
+            reportGrowth();
             notifyAll();
         }
         next.run();
@@ -125,6 +127,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public synchronized void awaitEvent() throws InterruptedIOException {
+        reportGrowth();
         endTurn();
         try {
             wait();
@@ -215,6 +218,9 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         } finally {
             update(this::endAnswer);
         }
+        if (isWorker && !isDone()) {
+            shared.growth().awaitCheck();  // before the client's next route adds its answer
+        }
     }
 
     @Override
@@ -286,6 +292,14 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public void onStartAsync(AsyncEvent event) {
         // a request becomes asynchronous only once
+    }
+
+    private void reportGrowth() {
+        long growth = in.bufferedBytes() + out.bufferedBytes() - mostBuffered;
+        if (growth > 0) {
+            mostBuffered += growth;
+            shared.growth().add(growth);
+        }
     }
 
     /** Returns the step that must follow outside the lock. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class LoadShedder {
     private static final Logger LOG = LoggerFactory.getLogger(LoadShedder.class);
     /** The memory for all exchanges that wait, except those that a bulkhead limits. */
-    private static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
+    static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
     /** A browser or sync app runs up to six. So few do not fill a heap, and cancelling them would not help. */
     private static final int HARMLESS_REQUESTS = 8;
     /** For cancelled routes to end. Until then, the next address would lose its requests without need. */

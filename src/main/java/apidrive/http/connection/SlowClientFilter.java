@@ -7,6 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -37,8 +39,8 @@ public final class SlowClientFilter implements Filter {
     private static final long STOP_SECONDS = 2;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> thread(task, "apidrive-request"));
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(task -> thread(task, "apidrive-request-timer"));
+    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1,
+            task -> thread(task, "apidrive-request-timer"), new ThreadPoolExecutor.DiscardPolicy());
     private final ExecutorService discarder =
             Executors.newSingleThreadExecutor(task -> thread(task, "apidrive-request-discarder"));
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -51,7 +53,8 @@ public final class SlowClientFilter implements Filter {
         this.rows = rows;
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
                 new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory()), discarder,
-                ConcurrentHashMap.newKeySet());
+                ConcurrentHashMap.newKeySet(),
+                new BufferGrowth(LoadShedder.MAX_IDLE_BYTES / 4, timer, this::enforceLimits));
         this.shedder = new LoadShedder(shared);
     }
 
