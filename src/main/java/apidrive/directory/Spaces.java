@@ -190,7 +190,7 @@ public final class Spaces {
 
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
-        database.run(connection -> {
+        database.waitingFor(name).run(connection -> {
             SpaceLock.acquire(connection, name, true);
             if (!Quota.set(connection, name, quota)) {
                 throw unknown(name);

@@ -94,7 +94,7 @@ public final class Transactions {
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         String owner = caller.owner().id();
         AtomicInteger attempts = new AtomicInteger();
-        return inTransaction(path.space(), connection -> {
+        return inTransaction(database.waitingFor(path.space()), connection -> {
             writeBudget.requireShortWait(owner);
             boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
             SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -127,7 +127,7 @@ public final class Transactions {
         });
         ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
-        inTransaction(to.space(), connection -> {
+        inTransaction(database.waitingFor(to.space()).waitingFor(from.space()), connection -> {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
@@ -150,8 +150,8 @@ public final class Transactions {
         });
     }
 
-    private <T> T inTransaction(String space, Database.Work<T> work) {
-        return LockedVersions.explainRefusal(() -> database.waitingFor(space).inTransaction(work));
+    private static <T> T inTransaction(Database database, Database.Work<T> work) {
+        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
     }
 
     /**

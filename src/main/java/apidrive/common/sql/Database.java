@@ -17,6 +17,8 @@ import javax.sql.DataSource;
 public final class Database {
     /** How often a transaction runs at most. The loser of a deadlock or of a race usually needs two attempts. */
     public static final int ATTEMPTS = 4;
+    /** For {@link #waitingFor}: the work takes locks that it cannot name in advance. */
+    public static final String ANY_LOCK = "*";
     /** After a migration, each connection of a pool may fail once, and the driver then drops its cached plans. */
     private static final int STALE_PLAN_ATTEMPTS = 100;
 
@@ -91,7 +93,10 @@ public final class Database {
         return new Database(connections, next, beforeCommit, listener);
     }
 
-    /** Returns this database for work that may wait long for a lock. Its limit may give all such work one share. */
+    /**
+     * Returns this database for work that may hold a lock, or wait for it, for long. Its limit may keep such work from
+     * taking all connections. Each call adds a lock.
+     */
     public Database waitingFor(String lock) {
         return withLimit(limit.waitingFor(lock));
     }

@@ -175,7 +175,7 @@ public final class Members {
         if (actor.isAdministrator()) {
             new PriorityTransaction(database, true).run(step);
         } else {
-            database.run(step);
+            database.waitingFor(groupName).run(step);
         }
     }
 

@@ -58,7 +58,8 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
     }
 
     private <T> T attempt(Database.Work<T> work) {
-        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
+        Database locking = database.waitingFor(Database.ANY_LOCK);
+        return locking.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
             int backend =
                     Sql.first(connection, BEGIN, row -> row.getInt(1), isByAdministrator, LOCK_CLASS).orElseThrow();
             CountDownLatch ended = new CountDownLatch(1);

@@ -4,12 +4,20 @@ import static apidrive.common.problem.Problem.BUSY;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -26,6 +34,7 @@ public final class ConnectionShares {
     private static final Duration MIN_WAIT = Duration.ofMinutes(1);  // as long as a statement may take
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration JOB_WAIT = Duration.ofSeconds(5);  // other jobs need its thread
+    private static final Duration SLOW = Duration.ofMillis(100);  // ten times what a change takes
 
     /**
      * Runs work in a share of the pool that is in use. A request fails with BUSY after {@link Client#maxWait}, but not
@@ -35,67 +44,103 @@ public final class ConnectionShares {
      * @param isUp  if false, the wait ends: the work then waits for the directory, and requests must not do that one
      *              after another
      * @param isJob whether work without a client needs a share too
-     * @param space one slow change can make all writers of a space wait, so together they leave a connection to others
+     * @param locks the spaces that the work locks. One slow change can make all writers of a space wait, so they
+     *              leave a connection to others
      */
-    record Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isJob, Optional<String> space)
+    record Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isJob, List<String> locks)
             implements Database.Limit {
         Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isJob) {
-            this(shares, isUp, isJob, Optional.empty());
+            this(shares, isUp, isJob, List.of());
         }
 
         @Override
         public <T> T run(Supplier<T> work) {
-            return isJob || Client.current().isPresent() ? shares.get().run(space, isUp, work) : work.get();
+            return isJob || Client.current().isPresent() ? shares.get().run(locks, isUp, work) : work.get();
         }
 
         @Override
         public Limit waitingFor(String lock) {
-            return new Limit(shares, isUp, true, Optional.of(lock));
+            return new Limit(shares, isUp, true, Stream.concat(locks.stream(), Stream.of(lock)).toList());
         }
     }
 
+    /** Work that has a connection, and holds its locks or waits for them. */
+    private record Locker(List<String> locks, long sinceNanos) {
+        boolean delays(List<String> wanted) {
+            return System.nanoTime() - sinceNanos > SLOW.toNanos()
+                    && (locks.contains(Database.ANY_LOCK) || !Collections.disjoint(locks, wanted));
+        }
+    }
+
+    private final int connections;
     private final FairQueue queue;
+    private final Map<Thread, Locker> lockers = new ConcurrentHashMap<>();
     private final LoadingCache<String, FairQueue> bySpace;  // a ticket keeps its queue alive
     /** Work that needs a second connection must not wait behind itself. */
     private final ThreadLocal<Boolean> hasPlace = ThreadLocal.withInitial(() -> false);
 
     /** {@code connections} is the number that all requests together may use. */
     public ConnectionShares(int connections) {
+        this.connections = connections;
         this.queue = new FairQueue(connections, FairQueue.UNLIMITED);
         this.bySpace = Caffeine.newBuilder().weakValues().executor(Runnable::run)
                 .build(space -> new FairQueue(Math.max(2, connections - 1), FairQueue.UNLIMITED));
     }
 
-    private <T> T run(Optional<String> space, BooleanSupplier isUp, Supplier<T> work) {
+    private <T> T run(List<String> locks, BooleanSupplier isUp, Supplier<T> work) {
         if (hasPlace.get()) {
             return work.get();
         }
+        // A reset passes the writers, because an intruder must not be able to hold it back.
+        boolean isWriter = !locks.isEmpty() && !locks.contains(Database.ANY_LOCK);
+        long start = System.nanoTime();
+        Deque<FairQueue.Ticket> tickets = new ArrayDeque<>(2);
         hasPlace.set(true);
         try {
-            return space.isEmpty() ? runIn(queue, isUp, work)
-                    : runIn(bySpace.get(space.get()), isUp, () -> runIn(queue, isUp, work));
+            if (isWriter) {
+                tickets.push(await(bySpace.get(locks.get(0)), isUp, start));
+            }
+            tickets.push(await(queue, isUp, start));
+            while (isWriter && wouldBlockLastPlace(locks) && isUp.getAsBoolean()) {
+                stepBack(tickets.pop());
+                tickets.push(await(queue, isUp, start));
+            }
+            if (!locks.isEmpty()) {
+                lockers.put(Thread.currentThread(), new Locker(locks, System.nanoTime()));
+            }
+            return work.get();
         } finally {
+            lockers.remove(Thread.currentThread());
+            tickets.forEach(FairQueue.Ticket::release);
             hasPlace.remove();
         }
     }
 
-    private static <T> T runIn(FairQueue places, BooleanSupplier isUp, Supplier<T> work) {
+    private boolean wouldBlockLastPlace(List<String> locks) {
+        return queue.running() >= connections && lockers.values().stream().anyMatch(other -> other.delays(locks));
+    }
+
+    /** Waits outside the queue, where it would hold up the other requests of its address. */
+    private static void stepBack(FairQueue.Ticket ticket) {
+        ticket.release();
+        if (!Threads.sleep(SLOW)) {
+            throw BUSY.because("the node is stopping", RETRY);
+        }
+    }
+
+    private static FairQueue.Ticket await(FairQueue places, BooleanSupplier isUp, long startNanos) {
         Optional<Client> client = Client.current();
         FairQueue.Ticket ticket = client.isPresent() ? places.enter(client) : places.enterAsJob();
-        long start = System.nanoTime();
-        try {
-            ticket.awaitWhile(() -> isUp.getAsBoolean() && !mustGiveUp(client, start));
-            if (mustGiveUp(client, start)) {
-                throw client.isPresent() ? BUSY.because("too many requests are waiting for the database", RETRY)
-                        : SqlFailure.noConnection(new SQLException("the directory has no connection free for jobs"));
-            }
-            if (!isUp.getAsBoolean()) {
-                client.ifPresent(Client::endTurn);
-            }
-            return work.get();
-        } finally {
+        ticket.awaitWhile(() -> isUp.getAsBoolean() && !mustGiveUp(client, startNanos));
+        if (mustGiveUp(client, startNanos)) {
             ticket.release();
+            throw client.isPresent() ? BUSY.because("too many requests are waiting for the database", RETRY)
+                    : SqlFailure.noConnection(new SQLException("the directory has no connection free for jobs"));
         }
+        if (!isUp.getAsBoolean()) {
+            client.ifPresent(Client::endTurn);
+        }
+        return ticket;
     }
 
     private static boolean mustGiveUp(Optional<Client> client, long startNanos) {

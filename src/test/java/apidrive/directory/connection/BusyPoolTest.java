@@ -21,10 +21,13 @@ import apidrive.common.wire.NodeId;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.TestThreads;
 import com.zaxxer.hikari.HikariDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BusyPoolTest {
     private static final int CONNECTIONS = 3;
@@ -64,6 +67,24 @@ class BusyPoolTest {
         assertThat(client.serve(() -> directory.database().first("SELECT", row -> true))).isPresent();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"group", Database.ANY_LOCK})
+    void a_change_that_would_wait_for_a_slow_one_leaves_the_last_connection(String held) {
+        Database requests = directory.database();
+        hold("a", requests.waitingFor(held));
+        hold("b", requests);
+        await().until(() -> activeConnections() == 2);
+        database.execute("SELECT pg_sleep(0.2)");  // the first change is slow by now
+
+        CompletableFuture<Void> change = hold("c", requests.waitingFor("group"));
+        await().until(() -> isPoolEmpty() || !TestThreads.in("ConnectionShares.stepBack").isEmpty());
+
+        assertThat(isPoolEmpty()).isFalse();
+        assertThat(new FixedClient("c", "").serve(() -> requests.first("SELECT", row -> true))).isPresent();
+        end.complete(null);
+        change.join();
+    }
+
     @Test
     void an_upload_that_got_no_connection_for_its_commit_is_released_when_one_is_free() {
         ObjectCommitter<?> committer = new ObjectPins(directory.database(), () -> node, InstantSource.system())
@@ -84,7 +105,16 @@ class BusyPoolTest {
                 .limit(CONNECTIONS).toList();
     }
 
+    private CompletableFuture<Void> hold(String address, Database through) {
+        return CompletableFuture.supplyAsync(() ->
+                new FixedClient(address, "").serve(() -> through.inTransaction(connection -> end.join())), threads);
+    }
+
     private boolean isPoolEmpty() {
-        return pool.isRunning() && pool.getHikariPoolMXBean().getActiveConnections() == CONNECTIONS;
+        return activeConnections() == CONNECTIONS;
+    }
+
+    private int activeConnections() {
+        return pool.isRunning() ? pool.getHikariPoolMXBean().getActiveConnections() : 0;
     }
 }
