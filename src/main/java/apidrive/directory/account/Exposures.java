@@ -35,7 +35,7 @@ public final class Exposures {
     /** It counts as a server that is not in the settings, so a reset also ends it for an account that was demoted. */
     private static final String RECORD_PASSWORD = """
             INSERT INTO directory.exposure (account, sponsor, server, since)
-            SELECT account, unnest(sponsors), 'password link', COALESCE(reset_at, 'epoch')
+            SELECT account, unnest(sponsors), 'password link', 'epoch'
               FROM directory.account WHERE account = ? ON CONFLICT DO NOTHING""";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
     /** A sign-in holds this lock while it records its exposure. */
@@ -95,7 +95,7 @@ public final class Exposures {
         Sql.run(connection, RECORD_LINK, account, sponsor.orElse(null));
     }
 
-    /** Records that any sponsor may have chosen the first password of an account, or that of its last reset. */
+    /** Records that any sponsor may have chosen the password of an account, and so have all its credentials. */
     public static void recordPassword(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, RECORD_PASSWORD, account);
     }

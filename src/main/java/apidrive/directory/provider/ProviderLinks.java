@@ -111,10 +111,10 @@ public final class ProviderLinks {
             throw NAME_TAKEN.because("'" + account.name() + "' is linked to another person; unlink it first");
         }
         Sql.run(connection, DELETE_FORMER, provider.kind().text(), account.id(), provider.issuer());
+        if (account.isAdministrator() && account.hasPassword()) {
+            Exposures.recordPassword(connection, account.id());  // its tokens stay, and go on administering
+        }
         if (!actor.account().equals(Optional.of(account.id()))) {
-            if (account.isAdministrator() && account.hasPassword()) {
-                Exposures.recordPassword(connection, account.id());  // its tokens stay, and go on administering
-            }
             Exposures.recordLink(connection, account.id(),
                     Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor));
             ExternalSignIn.endOtherSignIns(connection, account.id());

@@ -436,8 +436,9 @@ class ProviderAccountsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_reset_ends_the_access_to_its_issuer_through_a_password_link(boolean isUnlinkedMeanwhile) {
+    @ValueSource(strings = {"nobody", "root", "thief"})
+    void a_reset_ends_the_access_to_its_issuer_through_a_password_link(String linkedAgainBy) {
+        boolean isUnlinkedMeanwhile = !linkedAgainBy.equals("nobody");
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         signIn(PROVIDER, "boss", "admins");
         if (isUnlinkedMeanwhile) {
@@ -445,8 +446,9 @@ class ProviderAccountsTest {
         }
         Sessions.Opened thief = setPassword("boss", victim);
         String stolen = token(thief);
+        database.execute("UPDATE directory.account SET reset_at = now()");  // as when the thief suspends any token
         if (isUnlinkedMeanwhile) {
-            links.link(OIDC, "boss", Optional.of("boss"), root);
+            links.link(OIDC, "boss", Optional.of("boss"), linkedAgainBy.equals("root") ? root : actor(thief));
         }
         Sessions.Opened boss = signIn(PROVIDER, "boss", "admins");
 
