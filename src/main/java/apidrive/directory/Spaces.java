@@ -288,9 +288,14 @@ public final class Spaces {
      * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        for (String name : Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account)) {
+        for (String name : withThingsOf(connection, account)) {
             stopChanges(connection, name);
         }
+    }
+
+    /** Returns the names of the spaces that {@link #lockForRevocation} locks, in that order. */
+    public static List<String> withThingsOf(Connection connection, UUID account) throws SQLException {
+        return Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account);
     }
 
     /** Waits for the running changes of a space, and stops all others until the transaction ends. */

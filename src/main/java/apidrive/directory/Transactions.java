@@ -127,7 +127,7 @@ public final class Transactions {
         });
         ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
-        inTransaction(database.waitingFor(to.space()).waitingFor(from.space()), connection -> {
+        inTransaction(database.waitingFor(to.space(), from.space()), connection -> {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);

@@ -17,8 +17,6 @@ import javax.sql.DataSource;
 public final class Database {
     /** How often a transaction runs at most. The loser of a deadlock or of a race usually needs two attempts. */
     public static final int ATTEMPTS = 4;
-    /** For {@link #waitingFor}: the work takes locks that it cannot name in advance. */
-    public static final String ANY_LOCK = "*";
     /** After a migration, each connection of a pool may fail once, and the driver then drops its cached plans. */
     private static final int STALE_PLAN_ATTEMPTS = 100;
 
@@ -59,8 +57,8 @@ public final class Database {
     public interface Limit {
         <T> T run(Supplier<T> work);
 
-        /** Returns the limit for {@link Database#waitingFor}. */
-        default Limit waitingFor(String lock) {
+        /** Returns the limit for {@link Database#waitingFor} and {@link Database#holding}. */
+        default Limit withLocks(List<String> locks, boolean hasPriority) {
             return this;
         }
     }
@@ -94,11 +92,16 @@ public final class Database {
     }
 
     /**
-     * Returns this database for work that may hold a lock, or wait for it, for long. Its limit may keep such work from
-     * taking all connections. Each call adds a lock.
+     * Returns this database for work that may hold these locks, or wait for them, for long. Its limit may keep such
+     * work from taking all connections.
      */
-    public Database waitingFor(String lock) {
-        return withLimit(limit.waitingFor(lock));
+    public Database waitingFor(String... locks) {
+        return withLimit(limit.withLocks(List.of(locks), false));
+    }
+
+    /** Like {@link #waitingFor}, for work that others with the same locks must not be able to hold back. */
+    public Database holding(List<String> locks) {
+        return withLimit(limit.withLocks(locks, true));
     }
 
     /**

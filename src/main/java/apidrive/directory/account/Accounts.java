@@ -190,7 +190,7 @@ public final class Accounts {
      * MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
-        new PriorityTransaction(database, actor.isAdministrator())
+        new PriorityTransaction(database, actor)
                 .run(connection -> update(connection, lockForRevocation(connection, name), update, actor));
     }
 
@@ -201,7 +201,7 @@ public final class Accounts {
      * @param disables whether to disable it and end its credentials, so that enabling it lets no intruder back in
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
-        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
+        new PriorityTransaction(database, actor).run(connection -> {
             Account account = lockForRevocation(connection, name);
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
@@ -300,7 +300,7 @@ public final class Accounts {
      * anything, and KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
-        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
+        new PriorityTransaction(database, actor).run(connection -> {
             Account account = lockForRevocation(connection, name);
             Spaces.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);

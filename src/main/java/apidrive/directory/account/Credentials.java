@@ -180,7 +180,7 @@ public final class Credentials {
      * was set up with it. Suspending also ends the account's resumable uploads. Throws NOT_FOUND.
      */
     public void remove(UUID account, UUID id, boolean suspends, Audit.Actor actor) {
-        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
+        new PriorityTransaction(database, actor).run(connection -> {
             if (suspends) {
                 Spaces.lockForRevocation(connection, account);
                 Sql.run(connection, SET_RESET, account);

@@ -89,7 +89,7 @@ public final class Departures {
 
     /** Disables the account, and ends its password, sessions, devices and keys. Its files and groups stay. */
     public void disable(Leaver leaver, Audit.Actor actor) {
-        new PriorityTransaction(database, true).run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             Account person = lock(connection, leaver, actor);
             disable(connection, person, leaver, actor);
             Audit.recordSuccess(connection, actor, "leave", person.name() + " files=keep");
@@ -101,7 +101,7 @@ public final class Departures {
      * {@code successor} manages. Throws SPACE_ENCRYPTED, and KEY_CONFLICT like {@link Accounts#delete}.
      */
     public void handOver(Leaver leaver, String successor, Audit.Actor actor) {
-        new PriorityTransaction(database, true).run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             Account person = lock(connection, leaver, actor);
             Account heir = Accounts.lock(connection, successor);
             if (heir.isGroup() || heir.isDisabled() || heir.id().equals(person.id())) {
@@ -130,7 +130,7 @@ public final class Departures {
      * @return false if the account is only disabled, because a job is still deleting its files; call again then
      */
     public boolean deleteWithFiles(Leaver leaver, Audit.Actor actor) {
-        return new PriorityTransaction(database, true).call(connection -> {
+        return PriorityTransaction.ofAdministrator(database).call(connection -> {
             Account person = lock(connection, leaver, actor);
             if (Spaces.isEmpty(connection, person.name())) {
                 endAccess(connection, person, leaver, actor);

@@ -173,7 +173,7 @@ public final class Members {
             }
         };
         if (actor.isAdministrator()) {
-            new PriorityTransaction(database, true).run(step);
+            PriorityTransaction.ofAdministrator(database).run(step);
         } else {
             database.waitingFor(groupName).run(step);
         }

@@ -149,7 +149,7 @@ public final class Passwords {
 
     private void replace(Identity identity, String password, Ending ending, String client) {
         String hash = hash(password);
-        new PriorityTransaction(database, identity.isAdministrator()).run(connection -> {
+        new PriorityTransaction(database, identity).run(connection -> {
             Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
@@ -198,7 +198,7 @@ public final class Passwords {
             factors.verify(owner, code, device.client());
         }
         String hash = hash(password);
-        return new PriorityTransaction(database, owner.isAdministrator()).call(connection -> {
+        return new PriorityTransaction(database, owner.isAdministrator(), Optional.of(owner.id())).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.holder(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {

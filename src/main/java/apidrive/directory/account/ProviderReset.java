@@ -29,7 +29,7 @@ public record ProviderReset(Database database) {
      * minutes.
      */
     public Sessions.Opened endEverything(Identity identity, Sessions.Device device) {
-        return new PriorityTransaction(database, identity.isAdministrator()).call(connection -> {
+        return new PriorityTransaction(database, identity).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.requireSession());
             SignIn signIn = Sql.first(connection, RECENT_PROVIDER,

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
@@ -41,34 +40,33 @@ public final class ConnectionShares {
      * within a minute, and if {@link Client#mustStop}; never in {@link Client#runWithoutTimeout}. A job fails after
      * five seconds, as it does if the pool is empty.
      *
-     * @param isUp  if false, the wait ends: the work then waits for the directory, and requests must not do that one
-     *              after another
-     * @param isJob whether work without a client needs a share too
-     * @param locks the spaces that the work locks. One slow change can make all writers of a space wait, so they
-     *              leave a connection to others
+     * @param isUp     if false, the wait ends: the work then waits for the directory, and requests must not do that
+     *                 one after another
+     * @param isJob    whether work without a client needs a share too
+     * @param locks    the spaces that the work locks
+     * @param isWriter one slow change can make all writers of a space wait, so they leave a connection to others
      */
-    record Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isJob, List<String> locks)
-            implements Database.Limit {
+    record Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isJob, List<String> locks,
+            boolean isWriter) implements Database.Limit {
         Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isJob) {
-            this(shares, isUp, isJob, List.of());
+            this(shares, isUp, isJob, List.of(), false);
         }
 
         @Override
         public <T> T run(Supplier<T> work) {
-            return isJob || Client.current().isPresent() ? shares.get().run(locks, isUp, work) : work.get();
+            return isJob || Client.current().isPresent() ? shares.get().run(locks, isWriter, isUp, work) : work.get();
         }
 
         @Override
-        public Limit waitingFor(String lock) {
-            return new Limit(shares, isUp, true, Stream.concat(locks.stream(), Stream.of(lock)).toList());
+        public Limit withLocks(List<String> spaces, boolean hasPriority) {
+            return new Limit(shares, isUp, true, spaces, !hasPriority);
         }
     }
 
     /** Work that has a connection, and holds its locks or waits for them. */
     private record Locker(List<String> locks, long sinceNanos) {
         boolean delays(List<String> wanted) {
-            return System.nanoTime() - sinceNanos > SLOW.toNanos()
-                    && (locks.contains(Database.ANY_LOCK) || !Collections.disjoint(locks, wanted));
+            return System.nanoTime() - sinceNanos > SLOW.toNanos() && !Collections.disjoint(locks, wanted);
         }
     }
 
@@ -87,12 +85,10 @@ public final class ConnectionShares {
                 .build(space -> new FairQueue(Math.max(2, connections - 1), FairQueue.UNLIMITED));
     }
 
-    private <T> T run(List<String> locks, BooleanSupplier isUp, Supplier<T> work) {
+    private <T> T run(List<String> locks, boolean isWriter, BooleanSupplier isUp, Supplier<T> work) {
         if (hasPlace.get()) {
             return work.get();
         }
-        // A reset passes the writers, because an intruder must not be able to hold it back.
-        boolean isWriter = !locks.isEmpty() && !locks.contains(Database.ANY_LOCK);
         long start = System.nanoTime();
         Deque<FairQueue.Ticket> tickets = new ArrayDeque<>(2);
         hasPlace.set(true);

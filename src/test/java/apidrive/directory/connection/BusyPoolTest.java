@@ -68,10 +68,10 @@ class BusyPoolTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"group", Database.ANY_LOCK})
-    void a_change_that_would_wait_for_a_slow_one_leaves_the_last_connection(String held) {
+    @ValueSource(booleans = {false, true})
+    void a_change_that_would_wait_for_a_slow_one_leaves_the_last_connection(boolean isReset) {
         Database requests = directory.database();
-        hold("a", requests.waitingFor(held));
+        hold("a", isReset ? requests.holding(List.of("eve", "group")) : requests.waitingFor("eve", "group"));
         hold("b", requests);
         await().until(() -> activeConnections() == 2);
         database.execute("SELECT pg_sleep(0.2)");  // the first change is slow by now
@@ -80,7 +80,8 @@ class BusyPoolTest {
         await().until(() -> isPoolEmpty() || !TestThreads.in("ConnectionShares.stepBack").isEmpty());
 
         assertThat(isPoolEmpty()).isFalse();
-        assertThat(new FixedClient("c", "").serve(() -> requests.first("SELECT", row -> true))).isPresent();
+        assertThat(new FixedClient("c", "").serve(() -> requests.waitingFor("other").first("SELECT", row -> true)))
+                .isPresent();
         end.complete(null);
         change.join();
     }
