@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.NOT_READY;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import apidrive.app.database.EmptyDrive;
 import apidrive.cluster.transport.RequestSigner;
@@ -49,6 +50,7 @@ final class WipedDiskFilter extends HttpFilter {
     private final transient NodeContext context;
     private final transient RequestSigner signer;
     private final transient RequestMetrics metrics;
+    private final AtomicBoolean isNoticing = new AtomicBoolean();
     private volatile boolean isCalled;
     private volatile boolean isClaimed;
 
@@ -69,7 +71,7 @@ final class WipedDiskFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (!isClaimed && !isCalled) {
-            otherReceiver(request).ifPresent(this::notice);
+            otherReceiver(request).ifPresent(this::noticeAlone);
         }
         if (isRefusing() && !isForOperators(request)) {
             metrics.answer(request, response, () -> ProblemAnswers.of(NOT_READY.because(ADVICE, RETRY), request));
@@ -81,6 +83,17 @@ final class WipedDiskFilter extends HttpFilter {
     private Optional<NodeId> otherReceiver(HttpServletRequest request) {
         return signer.otherReceiver(request::getHeader)
                 .filter(receiver -> RouteTable.of(request).threads() == Route.Threads.PEER);
+    }
+
+    /** Forged calls must not occupy the container's threads while they wait for a database. A peer calls again. */
+    private void noticeAlone(NodeId receiver) {
+        if (isNoticing.compareAndSet(false, true)) {
+            try {
+                notice(receiver);
+            } finally {
+                isNoticing.set(false);
+            }
+        }
     }
 
     private void notice(NodeId receiver) {

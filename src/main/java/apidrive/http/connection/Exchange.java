@@ -194,7 +194,9 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     void checkTimeouts() {
-        turn.endIfStalled();
+        if (mayBlock() || row.threads() == Route.Threads.CHUNK) {  // only turns limit the others' container threads
+            turn.endIfStalled();
+        }
         overdue().ifPresent(this::cancel);
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -56,7 +57,8 @@ class FairnessIT {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "registration", "true"));
+        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "registration", "true",
+                "open-network", "false"));
         TestClient administrator = TestAccounts.administrator(node);
         ada = TestAccounts.invite(administrator, "ada");
         eve = "Authorization: Bearer " + TestAccounts.appPassword(TestAccounts.invite(administrator, "eve"));
@@ -100,6 +102,22 @@ class FairnessIT {
         }
 
         assertThat(statuses()).containsOnly(201);
+    }
+
+    @Test
+    void forged_calls_of_peers_do_not_wait_together_on_threads_of_the_container() throws Exception {
+        String forged = "Apidrive-Node: " + "A".repeat(43) + "\r\nApidrive-Receiver: " + UUID.randomUUID();
+        try (Connection lock = lock("LOCK TABLE apidrive.chunk")) {
+            Socket first = send("192.0.2.7", forged, "POST /api/peer/ping", 0, "");
+            await().until(() -> !TestThreads.in("WipedDiskFilter.notice").isEmpty());
+
+            flood(5, "192.0.2.7", forged, number -> "POST /api/peer/ping", "");
+
+            await().until(() -> hasAnyAnswer() || TestThreads.in("WipedDiskFilter.notice").size() > 1);
+            assertThat(hasAnyAnswer()).isTrue();
+            flood.add(first);
+            lock.rollback();
+        }
     }
 
     @Test
