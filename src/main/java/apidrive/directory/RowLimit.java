@@ -2,12 +2,13 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
 import apidrive.directory.right.Caller;
 
 /**
@@ -39,32 +40,57 @@ final class RowLimit {
         }
     }
 
-    private final Map<String, Meter> meters = new ConcurrentHashMap<>();
+    /** What a transaction does. It runs again from the start if the transaction is retried. */
+    interface Work<T> {
+        T on(Connection connection, Charges charges) throws SQLException;
+    }
 
-    /** Charges a change to its space. Call this last: it may lock a row until the commit. Throws QUOTA_EXCEEDED. */
-    void charge(Connection connection, Change change, String space, Action action) throws SQLException {
-        long bytes = change.rows().bytes();
-        if (bytes == 0) {
-            return;
-        }
-        Meter meter = meters.computeIfAbsent(space, name -> new Meter());
-        boolean hasRoom = meter.hasRoom(change.caller());
-        long earlier = meter.unreported.getAndUpdate(sum -> hasRoom && sum + bytes < STEP_BYTES ? sum + bytes : 0);
-        if (hasRoom && earlier + bytes < STEP_BYTES) {
-            return;
-        }
-        RowUsage after = RowUsage.add(connection, space, earlier + bytes);
-        meter.reported = Optional.of(after);
-        try {
+    /** The charges of one transaction. Not thread-safe. */
+    final class Charges {
+        private final Map<Meter, Long> taken = new HashMap<>();
+
+        /** Charges a change to its space. Call it last: it may lock a row until the commit. Throws QUOTA_EXCEEDED. */
+        void add(Connection connection, Change change, String space, Action action) throws SQLException {
+            long bytes = change.rows().bytes();
+            if (bytes == 0) {
+                return;
+            }
+            Meter meter = meters.computeIfAbsent(space, name -> new Meter());
+            boolean hasRoom = meter.hasRoom(change.caller());
+            long earlier = meter.unreported.getAndUpdate(sum -> hasRoom && sum + bytes < STEP_BYTES ? sum + bytes : 0);
+            if (hasRoom && earlier + bytes < STEP_BYTES) {
+                return;
+            }
+            taken.merge(meter, earlier, Long::sum);
+            RowUsage after = RowUsage.add(connection, space, earlier + bytes);
+            meter.reported = Optional.of(after);
             // A small change may cross the limit. Otherwise a space would never be full, and refuse no upload early.
             require(connection, change, space, action, after.plus(-Math.min(bytes, STEP_BYTES)));
-        } catch (ProblemException e) {
-            meter.unreported.addAndGet(earlier);
+        }
+
+        private void undo() {
+            taken.forEach((meter, bytes) -> meter.unreported.addAndGet(bytes));
+            taken.clear();
+        }
+    }
+
+    private final Map<String, Meter> meters = new ConcurrentHashMap<>();
+
+    /** Runs a transaction. If it is rolled back, so are its reports, and a later one reports their bytes again. */
+    <T> T inTransaction(Database database, Work<T> work) {
+        Charges charges = new Charges();
+        try {
+            return database.inTransaction(connection -> {
+                charges.undo();  // of an earlier attempt
+                return work.on(connection, charges);
+            });
+        } catch (RuntimeException e) {
+            charges.undo();
             throw e;
         }
     }
 
-    /** Whether the last report left no room for this caller, so that {@link #charge} may refuse its change. */
+    /** Whether the last report left no room for this caller, so that {@link Charges#add} may refuse its change. */
     boolean isNearlyFull(String space, Caller caller) {
         Meter meter = meters.get(space);
         return meter != null && meter.reported.isPresent() && !meter.hasRoom(caller);

@@ -112,12 +112,12 @@ final class SharedTransactions {
         boolean isCommitted = false;
         Optional<RuntimeException> outage = Optional.empty();
         try (UnconfirmedReads.Others others = UnconfirmedReads.forOthers()) {
-            database.inTransaction(connection -> {
+            rowLimit.inTransaction(database, (connection, charges) -> {
                 if (batch.isEmpty()) {
                     batch.addAll(waiting.get());
                     batch.forEach(queued -> queued.reads.ifPresent(others::add));
                 }
-                return TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> write(same, space, batch));
+                return TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> write(same, charges, space, batch));
             });
             isCommitted = true;
         } catch (RuntimeException e) {
@@ -134,7 +134,8 @@ final class SharedTransactions {
         outage.ifPresent(failure -> batch.forEach(queued -> queued.fail(failure)));  // it may have committed
     }
 
-    private Void write(Connection connection, String space, List<Queued<?>> batch) throws SQLException {
+    private Void write(Connection connection, RowLimit.Charges charges, String space, List<Queued<?>> batch)
+            throws SQLException {
         SpaceLock.acquireForSeveral(connection, space);
         ChangeTime time = ChangeTime.start(clock, restoreWindow);
         List<Request> requests = batch.stream().flatMap(queued -> queued.requests.stream()).toList();
@@ -149,7 +150,7 @@ final class SharedTransactions {
                     Stream.of(Quota.Growth.ofStored(-deleted.bytes()))).toList());
         }
         for (Map.Entry<Queued<?>, Change> one : accepted.entrySet()) {
-            rowLimit.charge(connection, one.getValue(), space, one.getKey().action);
+            charges.add(connection, one.getValue(), space, one.getKey().action);
             one.getKey().writtenBytes = one.getValue().rows().writtenBytes();
         }
         return null;

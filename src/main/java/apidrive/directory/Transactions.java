@@ -94,7 +94,7 @@ public final class Transactions {
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         String owner = caller.owner().id();
         AtomicInteger attempts = new AtomicInteger();
-        return inTransaction(database.waitingFor(path.space()), connection -> {
+        return inTransaction(database.waitingFor(path.space()), (connection, charges) -> {
             writeBudget.requireShortWait(owner);
             boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
             SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -114,7 +114,7 @@ public final class Transactions {
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
             }
-            charge(change, path, action);
+            charge(charges, change, path, action);
             return result;
         });
     }
@@ -127,7 +127,7 @@ public final class Transactions {
         });
         ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
-        inTransaction(database.waitingFor(to.space(), from.space()), connection -> {
+        inTransaction(database.waitingFor(to.space(), from.space()), (connection, charges) -> {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
@@ -141,17 +141,17 @@ public final class Transactions {
             } finally {
                 writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
             }
-            charge(target, to, Action.MOVE);
+            charge(charges, target, to, Action.MOVE);
             if (target.growth().stored() > 0) {
                 Quota.requireReserve(connection, to.space());
             }
-            charge(source, from, Action.TRASH);
+            charge(charges, source, from, Action.TRASH);
             return null;
         });
     }
 
-    private static <T> T inTransaction(Database database, Database.Work<T> work) {
-        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
+    private <T> T inTransaction(Database limited, RowLimit.Work<T> work) {
+        return LockedVersions.explainRefusal(() -> rowLimit.inTransaction(limited, work));
     }
 
     /**
@@ -180,12 +180,13 @@ public final class Transactions {
                 locked.get(0).encryption(), locked);
     }
 
-    private void charge(Change change, FilePath path, Action action) throws SQLException {
+    private static void charge(RowLimit.Charges charges, Change change, FilePath path, Action action)
+            throws SQLException {
         if (action == Action.REWIND) {
             Quota.addUnchecked(change.connection(), path.space(), change.growth());
         } else {
             Quota.add(change.connection(), path.space(), change.growth());
         }
-        rowLimit.charge(change.connection(), change, path.space(), action);
+        charges.add(change.connection(), change, path.space(), action);
     }
 }

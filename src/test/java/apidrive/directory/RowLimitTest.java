@@ -3,6 +3,7 @@ package apidrive.directory;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +111,23 @@ class RowLimitTest {
         assertThat(database.number("SELECT last_value - (SELECT max(entry) FROM directory.entry) "
                 + "FROM directory.entry_entry_seq")).as("entries that were rolled back").isLessThan(2);
         assertThat(database.number("SELECT pg_database_size(current_database())") - before).isLessThan(LIMIT);
+    }
+
+    @Test
+    void a_report_that_is_rolled_back_loses_no_earlier_change() {
+        database.execute("""
+                CREATE FUNCTION directory.refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END';
+                CREATE CONSTRAINT TRIGGER refuse AFTER UPDATE ON directory.row_usage INITIALLY DEFERRED
+                    FOR EACH ROW EXECUTE FUNCTION directory.refuse()""");
+        int written = 0;
+        for (int i = 0; i < 40; i++) {
+            written += catchThrowable(() -> put(noise(1_000))) == null ? 1 : 0;
+        }
+        database.execute("DROP FUNCTION directory.refuse CASCADE");
+
+        put(noise(1_000));
+
+        assertThat(database.number(BYTES)).isGreaterThan(written * 1_000L * RowUsage.NAME_COPIES);
     }
 
     @Test
