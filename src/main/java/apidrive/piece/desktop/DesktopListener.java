@@ -105,6 +105,7 @@ public final class DesktopListener implements AutoCloseable {
         try {
             authenticate(tcp, tls).ifPresent(handshake -> members.serve(new DesktopConnection(handshake, timeouts)));
         } catch (IOException | RuntimeException e) {
+            handshakes.noteFailure(tcp.getInetAddress());
             LOG.debug("the handshake of a member failed cause={}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -116,6 +117,9 @@ public final class DesktopListener implements AutoCloseable {
     private Optional<Handshake> authenticate(Socket tcp, Optional<DesktopTls> tls)
             throws IOException, InterruptedException {
         try {
+            if (tls.isPresent() && !handshakes.awaitTls(tcp.getInetAddress(), timeouts.hello())) {
+                return Optional.empty();
+            }
             Future<?> timeout = timer.schedule(() -> DesktopConnection.abort(tcp), timeouts.hello().toMillis(),
                     TimeUnit.MILLISECONDS);
             Handshake handshake;
@@ -127,6 +131,7 @@ public final class DesktopListener implements AutoCloseable {
             if (members.mayConnect(handshake.store(), handshake.isExtended())) {
                 return Optional.of(handshake);
             }
+            handshakes.noteFailure(tcp.getInetAddress());
             LOG.debug("a member with an unknown GUID is refused");
             Threads.sleep(PAUSE);  // Cloudstrype's client connects again at once
             return Optional.empty();
