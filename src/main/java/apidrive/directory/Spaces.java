@@ -87,6 +87,11 @@ public final class Spaces {
             SELECT name FROM directory.space
              WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
              ORDER BY account IS DISTINCT FROM ?, name LIMIT 200""";
+    /** The same holds for a transaction that revokes many accounts. A local setting counts its locks. */
+    private static final String MAY_LOCK = """
+            SELECT set_config('apidrive.space_locks', (COALESCE(NULLIF(taken, ''), '0')::integer + ?)::text,
+                              true)::integer <= 400
+              FROM current_setting('apidrive.space_locks', true) AS taken""";
     private static final String SETTINGS = """
             SELECT history_days, copies, compresses, s3_history, search_in_contents
               FROM directory.space WHERE name = ?""";
@@ -288,8 +293,11 @@ public final class Spaces {
      * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        for (String name : withThingsOf(connection, account)) {
-            stopChanges(connection, name);
+        List<String> names = withThingsOf(connection, account);
+        if (Sql.first(connection, MAY_LOCK, row -> row.getBoolean(1), names.size()).orElseThrow()) {
+            for (String name : names) {
+                stopChanges(connection, name);
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import apidrive.common.batch.FixedClient;
 import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.EncryptedSpaces;
 import apidrive.directory.SpaceSettings;
@@ -215,6 +216,29 @@ class AccountRowsTest {
         keepAll.run();
 
         assertThatThrownBy(keepAll::run).matches(Problem.BUSY::matches);
+    }
+
+    @Test
+    void revoking_many_accounts_in_one_transaction_takes_a_limited_number_of_locks() {
+        List<UUID> many = runner.rows("""
+                WITH added AS (
+                    INSERT INTO directory.account (name, display_name, is_group, is_administrator)
+                    SELECT 'n' || number, 'n', false, false FROM generate_series(1, 500) AS number RETURNING *)
+                INSERT INTO directory.space (name, account) SELECT name, account FROM added RETURNING account""",
+                row -> row.getObject(1, UUID.class));
+
+        assertThat(countLocks(many)).isEqualTo(400);
+        assertThat(countLocks(List.of(ada))).isOne();
+    }
+
+    private int countLocks(List<UUID> revoked) {
+        return runner.inTransaction(connection -> {
+            for (UUID account : revoked) {
+                Spaces.lockForRevocation(connection, account);
+            }
+            return Sql.rows(connection, "SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND locktype = 'advisory'",
+                    row -> true).size();
+        });
     }
 
     private UUID signIn() {
