@@ -57,6 +57,9 @@ public final class Exposures {
             sponsor = ? AND name <> sponsor
             AND (is_administrator
                  OR server <> '' AND NOT is_trusted AND server NOT IN (SELECT server FROM directory.provider))""");
+    /** The links of the appointees work until they are suspended, so one may have been used during the reset. */
+    private static final String TAKE_PASSWORDS =
+            TAKE.formatted("sponsor = ? AND name <> sponsor AND server = 'password link'");
     private static final String TAKE_OF_SERVER =
             TAKE.formatted("server IN (SELECT server FROM directory.provider WHERE id = ? AND is_suspended)");
     private static final String TRUST = """
@@ -117,6 +120,7 @@ public final class Exposures {
         Sql.rows(connection, LOCK_PROVIDERS, row -> true);
         end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
         Suspension.ofAppointees(connection, sponsor.id(), issuer);
+        end(connection, TAKE_PASSWORDS, sponsor.name(), actor);
         Sql.run(connection, LIMIT_TOKENS, sponsor.name());
     }
 

@@ -472,6 +472,27 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void a_reset_ends_a_password_that_is_set_while_it_waits() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        signIn(PROVIDER, "wanda");
+        signIn(PROVIDER, "slow");
+        setPassword("slow", victim);
+        String link = passwords.links().create("wanda", false, localAdministrator("helper", victim)).orElseThrow()
+                .token().text();
+
+        runner.inTransaction(holder -> {
+            Spaces.stopChanges(holder, "slow");
+            CompletableFuture<?> reset =
+                    CompletableFuture.runAsync(() -> passwords.links().create("victim", true, root));
+            awaitBlocked();
+            passwords.useLink(link, "ladder violet quarry mint", Optional.empty(), BROWSER);
+            return reset;
+        }).join();
+
+        assertThat(accounts.get("wanda").hasPassword()).isFalse();
+    }
+
+    @Test
     void a_sign_in_does_not_end_the_suspension_of_an_administrator() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         signIn(PROVIDER, "boss", "admins");
@@ -502,9 +523,7 @@ class ProviderAccountsTest {
                 case "disable" -> () -> new Leavers(runner, PROVIDER).disable("eve");
                 default -> () -> people.update(PROVIDER, person("eve", "eve"));
             });
-            await().until(() -> database.number("""
-                    SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
-                     WHERE datname = current_database() AND NOT granted""") > 0);
+            awaitBlocked();
 
             database.execute("SELECT FROM directory.provider FOR NO KEY UPDATE NOWAIT");
             assertThat(works(signIn(PROVIDER, "ada", "sales"))).isTrue();
@@ -596,6 +615,12 @@ class ProviderAccountsTest {
     private Sessions.Opened signIn(Provider provider, String name, String... groups) {
         return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER,
                 providers.now());
+    }
+
+    private void awaitBlocked() {
+        await().until(() -> database.number("""
+                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                 WHERE datname = current_database() AND NOT granted""") > 0);
     }
 
     private Sessions.Opened setPassword(String name, Audit.Actor creator) {
