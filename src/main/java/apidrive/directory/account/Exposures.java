@@ -36,7 +36,10 @@ public final class Exposures {
     private static final String RECORD_PASSWORD = """
             INSERT INTO directory.exposure (account, sponsor, server, since)
             SELECT account, unnest(sponsors), 'password link', 'epoch'
-              FROM directory.account WHERE account = ? ON CONFLICT DO NOTHING""";
+              FROM directory.account WHERE account = ? AND NOT EXISTS (
+                   SELECT FROM directory.credential
+                    WHERE account = account.account AND kind = 'password' AND created_at < now() - interval '30 days')
+                ON CONFLICT DO NOTHING""";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
     /** A sign-in holds this lock while it records its exposure. */
     private static final String LOCK_PROVIDERS = "SELECT FROM directory.provider ORDER BY kind FOR NO KEY UPDATE";
@@ -98,7 +101,10 @@ public final class Exposures {
         Sql.run(connection, RECORD_LINK, account, sponsor.orElse(null));
     }
 
-    /** Records that any sponsor may have chosen the password of an account, and so have all its credentials. */
+    /**
+     * Records that any sponsor may have chosen the password of an account, and so have all its credentials. Does
+     * nothing for a password of more than 30 days, with which its owner must have signed in.
+     */
     public static void recordPassword(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, RECORD_PASSWORD, account);
     }

@@ -42,7 +42,7 @@ public final class ConnectionShares {
      *
      * @param isUp     if false, the wait ends: the work then waits for the directory, and requests must not do that
      *                 one after another
-     * @param isJob    whether work without a client needs a share too
+     * @param isJob    whether work without a client needs a share too, as it always does if it has locks
      * @param locks    the spaces that the work locks
      * @param isWriter one slow change can make all writers of a space wait, so they leave a connection to others
      */

@@ -493,6 +493,20 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void a_reset_spares_an_administrator_who_had_a_password_long_before_the_link() {
+        Audit.Actor inviter = localAdministrator("inviter", OPERATOR);
+        localAdministrator("boss", inviter);
+        String own = token(setPassword("boss", inviter));
+        database.execute("UPDATE directory.credential SET created_at = now() - interval '31 days'");
+        links.add(OIDC, person("boss", "boss"));
+        links.link(OIDC, "boss", Optional.of("boss"), root);
+
+        passwords.links().create("inviter", true, root);
+
+        assertThat(works(own)).isTrue();
+    }
+
+    @Test
     void a_sign_in_does_not_end_the_suspension_of_an_administrator() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         signIn(PROVIDER, "boss", "admins");
