@@ -58,7 +58,7 @@ record TextSource(Connection connection, Query query, Scope scope, Predicate<Chu
     public Batch after(Cursor cursor, int wanted) throws SQLException {
         List<EntryId> newest = newest(cursor.entry());
         List<EntryId> ranked = Fragment.of(RANK, newest.stream().mapToInt(EntryId::space).toArray(),
-                newest.stream().mapToLong(EntryId::entry).toArray(), query.terms().allWordsQuery(),
+                newest.stream().mapToLong(EntryId::entry).toArray(), query.terms().closeWordsQuery(),
                 query.terms().anyWordQuery()).rows(connection, TextSource::id);
         List<Candidate> candidates = IntStream.range(cursor.skipped(), ranked.size())
                 .mapToObj(index -> new Candidate(ranked.get(index), position(cursor.entry(), index + 1))).toList();

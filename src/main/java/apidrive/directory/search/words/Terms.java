@@ -17,6 +17,7 @@ import apidrive.common.name.FileName;
  */
 public final class Terms {
     private static final int MAX_LENGTH = 255;
+    private static final int CLOSE_WORDS = 3;
     /** Phones replace straight quotes with typographic ones. The closing quote may be missing while a person types. */
     private static final Pattern TERM = Pattern.compile("(?U)[\"“„]([^\"“”]*)[\"“”]?|\\S+");
 
@@ -79,12 +80,20 @@ public final class Terms {
 
     /** Returns a {@code tsquery} for documents with all words. */
     public String allWordsQuery() {
-        return tsquery(" & ");
+        return tsquery(" & ", Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns a {@code tsquery} that ranks documents by how close the first three words are. PostgreSQL compares all
+     * pairs, and cannot be cancelled meanwhile: with 75 words, one document can take a minute.
+     */
+    public String closeWordsQuery() {
+        return tsquery(" & ", CLOSE_WORDS);
     }
 
     /** Returns a {@code tsquery} for documents with any of the words. */
     public String anyWordQuery() {
-        return tsquery(" | ");
+        return tsquery(" | ", Integer.MAX_VALUE);
     }
 
     /**
@@ -101,8 +110,8 @@ public final class Terms {
         return phrases;
     }
 
-    private String tsquery(String operator) {
-        return phrases.stream().flatMap(phrase -> Lexemes.operands(phrase).stream()).distinct()
+    private String tsquery(String operator, int maxWords) {
+        return phrases.stream().flatMap(phrase -> Lexemes.operands(phrase).stream()).distinct().limit(maxWords)
                 .collect(Collectors.joining(operator));
     }
 }
