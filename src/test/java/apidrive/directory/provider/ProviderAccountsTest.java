@@ -43,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -436,9 +437,9 @@ class ProviderAccountsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nobody", "root", "thief"})
-    void a_reset_ends_the_access_to_its_issuer_through_a_password_link(String linkedAgainBy) {
-        boolean isUnlinkedMeanwhile = !linkedAgainBy.equals("nobody");
+    @CsvSource({"false,", "true, root", "true, thief"})
+    void a_reset_ends_the_access_to_its_issuer_through_a_password_link(boolean isUnlinkedMeanwhile,
+            String linkedAgainBy) {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         signIn(PROVIDER, "boss", "admins");
         if (isUnlinkedMeanwhile) {
