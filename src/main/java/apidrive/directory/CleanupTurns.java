@@ -8,7 +8,6 @@ import java.util.Deque;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.SqlFailure;
 import apidrive.directory.history.Quota;
 
 /**
@@ -54,15 +53,10 @@ public final class CleanupTurns {
 
     /** Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. */
     public static void runUnlessLocked(Database database, String space, Database.Work<Quota.Growth> deletion) {
-        try {
-            database.run(connection -> {
-                SpaceLock.acquireSoon(connection, space);
+        database.run(connection -> {
+            if (SpaceLock.acquireSoon(connection, space)) {
                 Quota.add(connection, space, deletion.on(connection));
-            });
-        } catch (SqlFailure e) {
-            if (!e.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
-                throw e;
             }
-        }
+        });
     }
 }

@@ -100,7 +100,7 @@ public final class EncryptedSpaces {
 
     /** Makes an empty space encrypted, and stores the account's envelope. Throws FOLDER_NOT_EMPTY and KEY_CONFLICT. */
     public void start(String name, UUID account, Envelope envelope, Audit.Actor actor) {
-        database.waitingFor(name).run(connection -> {
+        database.run(connection -> {
             int space = lockEmpty(connection, name, account);
             if (Sql.run(connection, START, space, envelope.keyId(), space) == 0) {
                 throw KEY_CONFLICT.because("the space '" + name + "' is encrypted already");
@@ -112,7 +112,7 @@ public final class EncryptedSpaces {
 
     /** Makes an empty space an ordinary one again, and deletes its envelopes. Throws FOLDER_NOT_EMPTY. */
     public void stop(String name, UUID account, Audit.Actor actor) {
-        database.waitingFor(name).run(connection -> {
+        database.run(connection -> {
             int space = lockEmpty(connection, name, account);
             if (Sql.run(connection, STOP, space, space, space) > 0) {
                 Audit.recordSuccess(connection, actor, "stop-encryption", name);
@@ -126,7 +126,7 @@ public final class EncryptedSpaces {
      */
     public void give(String name, UUID account, String member, Envelope envelope, Audit.Actor actor) {
         database.autocommit(connection -> find(connection, name, account));  // a stranger must not wait for the lock
-        database.waitingFor(name).run(connection -> {
+        database.run(connection -> {
             SpaceLock.acquire(connection, name, false);
             int space = find(connection, name, account);
             if (Sql.first(connection, MAY_GIVE, row -> true, space, envelope.keyId(), account, actor.name(), member)

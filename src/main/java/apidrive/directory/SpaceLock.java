@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.secret.Secret;
 
@@ -21,12 +22,15 @@ final class SpaceLock {
     private static final String SHARED = "pg_advisory_xact_lock_shared(?)";
     private static final String SHORT_STATEMENTS =
             ", set_config('statement_timeout', '%d', true)".formatted(TimeLimit.OF_REQUEST.toMillis());
-    private static final String SHARED_SOON =
-            "set_config('lock_timeout', '100ms', true), " + SHARED + ", set_config('lock_timeout', '60s', true)";
+    private static final String SHARED_SOON = "set_config('lock_timeout', '100ms', true), " + SHARED
+            + ", set_config('lock_timeout', before, true) FROM current_setting('lock_timeout') AS before";
+    private static final String SHORT_WAITS = """
+            CASE WHEN current_setting('lock_timeout')::interval NOT BETWEEN '1ms' AND '250ms'
+                 THEN set_config('lock_timeout', '250ms', true) END""";
 
     /** Statements on arrays would otherwise be planned anew for each length. */
     private static final String FOR_SEVERAL = "set_config('plan_cache_mode', 'force_generic_plan', true), "
-            + "set_config('lock_timeout', '250ms', true), " + SHARED + SHORT_STATEMENTS;
+            + SHORT_WAITS + ", " + SHARED + SHORT_STATEMENTS;
 
     private SpaceLock() {
     }
@@ -51,7 +55,7 @@ final class SpaceLock {
 
     /**
      * Acquires the shared lock for a transaction with the changes of several clients. This and each further wait for
-     * a lock fails with the state LOCK_NOT_AVAILABLE after 250 ms, so that all do not wait for what one of them needs.
+     * a lock fails with the state LOCK_NOT_AVAILABLE within 250 ms, so that all do not wait for what one needs.
      */
     static void acquireForSeveral(Connection connection, String space) throws SQLException {
         Sql.rows(connection, SELECT + FOR_SEVERAL, row -> row, key(space));
@@ -71,11 +75,20 @@ final class SpaceLock {
     }
 
     /**
-     * Acquires the shared lock, or fails with the state LOCK_NOT_AVAILABLE after 100 ms. Without any wait, a flood of
+     * Acquires the shared lock, or rolls back and returns false after 100 ms. Without any wait, a flood of
      * refused folder moves, which any client can send for any space, would keep a job from ever getting the lock.
      */
-    static void acquireSoon(Connection connection, String space) throws SQLException {
-        Sql.rows(connection, SELECT + SHARED_SOON, row -> row, key(space));
+    static boolean acquireSoon(Connection connection, String space) throws SQLException {
+        try {
+            Sql.rows(connection, SELECT + SHARED_SOON, row -> row, key(space));
+            return true;
+        } catch (SQLException e) {
+            if (!SqlFailure.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                throw e;
+            }
+            connection.rollback();
+            return false;
+        }
     }
 
     /** Not PostgreSQL's hashtext, with which a person could register a name that has the lock of another space. */

@@ -195,7 +195,7 @@ public final class Spaces {
 
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
-        database.waitingFor(name).run(connection -> {
+        database.run(connection -> {
             SpaceLock.acquire(connection, name, true);
             if (!Quota.set(connection, name, quota)) {
                 throw unknown(name);
@@ -293,17 +293,12 @@ public final class Spaces {
      * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        List<String> names = withThingsOf(connection, account);
+        List<String> names = Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account);
         if (Sql.first(connection, MAY_LOCK, row -> row.getBoolean(1), names.size()).orElseThrow()) {
             for (String name : names) {
                 stopChanges(connection, name);
             }
         }
-    }
-
-    /** Returns the names of the spaces that {@link #lockForRevocation} locks, in that order. */
-    public static List<String> withThingsOf(Connection connection, UUID account) throws SQLException {
-        return Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account);
     }
 
     /** Waits for the running changes of a space, and stops all others until the transaction ends. */

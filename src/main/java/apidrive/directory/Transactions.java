@@ -94,10 +94,11 @@ public final class Transactions {
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         String owner = caller.owner().id();
         AtomicInteger attempts = new AtomicInteger();
-        return inTransaction(database.waitingFor(path.space()), (connection, charges) -> {
+        return inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(owner);
-            boolean isExclusive = attempts.incrementAndGet() == Database.ATTEMPTS || action.isExclusive(path);
+            boolean isExclusive = attempts.get() >= Database.ATTEMPTS - 1 || action.isExclusive(path);
             SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
+            attempts.incrementAndGet();
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
                     : begin(connection, isExclusive, early, time);
@@ -127,7 +128,7 @@ public final class Transactions {
         });
         ownerCheck.beforeTransferTo(to.space());
         String owner = caller.owner().id();
-        inTransaction(database.waitingFor(to.space(), from.space()), (connection, charges) -> {
+        inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(owner);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
@@ -150,8 +151,8 @@ public final class Transactions {
         });
     }
 
-    private <T> T inTransaction(Database limited, RowLimit.Work<T> work) {
-        return LockedVersions.explainRefusal(() -> rowLimit.inTransaction(limited, work));
+    private <T> T inTransaction(RowLimit.Work<T> work) {
+        return LockedVersions.explainRefusal(() -> rowLimit.inTransaction(database.forLongWork(), work));
     }
 
     /**

@@ -42,10 +42,18 @@ public interface Client {
      * without a time limit, but within its client's share: the client could make it wait for a lock.
      */
     static void runWithoutTimeout(Runnable step) {
+        callWithoutTimeout(() -> {
+            step.run();
+            return null;
+        });
+    }
+
+    /** Like {@link #runWithoutTimeout}, for a step with a result. */
+    static <T> T callWithoutTimeout(Supplier<T> step) {
         boolean before = HAS_NO_TIMEOUT.get();
         HAS_NO_TIMEOUT.set(true);
         try {
-            step.run();
+            return step.get();
         } finally {
             HAS_NO_TIMEOUT.set(before);
         }

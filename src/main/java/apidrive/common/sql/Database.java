@@ -3,8 +3,10 @@ package apidrive.common.sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -57,8 +59,16 @@ public final class Database {
     public interface Limit {
         <T> T run(Supplier<T> work);
 
-        /** Returns the limit for {@link Database#waitingFor} and {@link Database#holding}. */
-        default Limit withLocks(List<String> locks, boolean hasPriority) {
+        /**
+         * Runs work that leaves nothing behind if it fails. If the limit passes it a timeout for locks, and that
+         * expires, the limit may run it again.
+         */
+        default <T> T runRepeatable(Function<Optional<Duration>, T> work) {
+            return run(() -> work.apply(Optional.empty()));
+        }
+
+        /** Returns the limit for {@link Database#forLongWork}. */
+        default Limit forLongWork() {
             return this;
         }
     }
@@ -91,17 +101,9 @@ public final class Database {
         return new Database(connections, next, beforeCommit, listener);
     }
 
-    /**
-     * Returns this database for work that may hold these locks, or wait for them, for long. Its limit may keep such
-     * work from taking all connections.
-     */
-    public Database waitingFor(String... locks) {
-        return withLimit(limit.withLocks(List.of(locks), false));
-    }
-
-    /** Like {@link #waitingFor}, for work that others with the same locks must not be able to hold back. */
-    public Database holding(List<String> locks) {
-        return withLimit(limit.withLocks(locks, true));
+    /** Returns this database for work that may hold its connection for seconds, for which a limit may be stricter. */
+    public Database forLongWork() {
+        return withLimit(limit.forLongWork());
     }
 
     /**
@@ -116,7 +118,7 @@ public final class Database {
     public <T> T inTransaction(Work<T> work) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return attempt(work);
+                return limit.runRepeatable(lockTimeout -> attempt(lockTimeout, work));
             } catch (SqlFailure failure) {
                 boolean isRepeated = failure.isStalePlan() ? attempt < STALE_PLAN_ATTEMPTS
                         : failure.isWorthRetrying() && attempt < ATTEMPTS;
@@ -151,19 +153,25 @@ public final class Database {
 
     private <T> T inTransaction(String settings, Work<T> work) {
         return inTransaction(connection -> {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(settings);
-            }
+            configure(connection, settings);
             return work.on(connection);
         });
     }
 
+    private static void configure(Connection connection, String settings) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(settings);
+        }
+    }
+
     /** Runs each statement of {@code work} in its own transaction. */
     public <T> T autocommit(Work<T> work) {
-        if (beforeCommit.isPresent()) {
-            return attempt(work);
-        }
-        return onConnection(work);
+        return limit.run(() -> autocommit(Optional.empty(), work));
+    }
+
+    /** A check or a timeout needs a transaction. */
+    private <T> T autocommit(Optional<Duration> lockTimeout, Work<T> work) {
+        return beforeCommit.isPresent() || lockTimeout.isPresent() ? attempt(lockTimeout, work) : onConnection(work);
     }
 
     /** Runs one query in its own transaction; returns all rows. */
@@ -178,7 +186,8 @@ public final class Database {
 
     /** Runs one statement in its own transaction; returns how many rows it changed. */
     public int update(String sql, Object... values) {
-        return autocommit(connection -> Sql.run(connection, sql, values));
+        Work<Integer> statement = connection -> Sql.run(connection, sql, values);
+        return limit.runRepeatable(lockTimeout -> autocommit(lockTimeout, statement));
     }
 
     private Connection connect() {
@@ -190,10 +199,6 @@ public final class Database {
     }
 
     private <T> T onConnection(Work<T> work) {
-        return limit.run(() -> connectAndRun(work));
-    }
-
-    private <T> T connectAndRun(Work<T> work) {
         try (Connection connection = connect(); WriteWatch watch = new WriteWatch(connection)) {
             boolean hasWritten = false;
             try {
@@ -220,11 +225,14 @@ public final class Database {
         }
     }
 
-    private <T> T attempt(Work<T> work) {
+    private <T> T attempt(Optional<Duration> lockTimeout, Work<T> work) {
         return onConnection(connection -> {
             connection.setAutoCommit(false);
             boolean done = false;
             try {
+                if (lockTimeout.isPresent()) {
+                    configure(connection, "SET LOCAL lock_timeout = " + lockTimeout.get().toMillis());
+                }
                 T result = work.on(connection);
                 if (beforeCommit.isPresent()) {
                     beforeCommit.get().on(connection);

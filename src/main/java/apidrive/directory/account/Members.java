@@ -175,7 +175,7 @@ public final class Members {
         if (actor.isAdministrator()) {
             PriorityTransaction.ofAdministrator(database).run(step);
         } else {
-            database.waitingFor(groupName).run(step);
+            database.run(step);
         }
     }
 

@@ -1,18 +1,15 @@
 package apidrive.directory.account;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 
+import apidrive.common.batch.Client;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
-import apidrive.directory.Spaces;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +23,8 @@ import org.slf4j.LoggerFactory;
  * never a commit. One order for all locks was rejected as the only defence: each cascading deletion has its own.
  *
  * @param isByAdministrator such transactions run one at a time, and have priority over those of other accounts
- * @param account           the client's account; unless that is an administrator, the work locks its spaces
  */
-record PriorityTransaction(Database database, boolean isByAdministrator, Optional<UUID> account) {
+record PriorityTransaction(Database database, boolean isByAdministrator) {
     private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -50,22 +46,22 @@ record PriorityTransaction(Database database, boolean isByAdministrator, Optiona
                    SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ?::integer AND granted)""";
 
     PriorityTransaction(Database database, Audit.Actor actor) {
-        this(database, actor.isAdministrator(), actor.account());
+        this(database, actor.isAdministrator());
     }
 
     PriorityTransaction(Database database, Identity client) {
-        this(database, client.isAdministrator(), client.account());
+        this(database, client.isAdministrator());
     }
 
     static PriorityTransaction ofAdministrator(Database database) {
-        return new PriorityTransaction(database, true, Optional.empty());
+        return new PriorityTransaction(database, true);
     }
 
     /** Runs the work like {@link Database#inTransaction}, and again if another such transaction has cancelled it. */
     <T> T call(Database.Work<T> work) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return attempt(work);
+                return Client.callWithoutTimeout(() -> attempt(work));
             } catch (SqlFailure e) {
                 if (attempt == ATTEMPTS || !e.is(SqlFailure.QUERY_CANCELED)) {
                     throw e;
@@ -75,9 +71,7 @@ record PriorityTransaction(Database database, boolean isByAdministrator, Optiona
     }
 
     private <T> T attempt(Database.Work<T> work) {
-        List<String> spaces = account.filter(any -> !isByAdministrator)
-                .map(id -> database.autocommit(connection -> Spaces.withThingsOf(connection, id))).orElse(List.of());
-        return database.holding(spaces).inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
+        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
             int backend =
                     Sql.first(connection, BEGIN, row -> row.getInt(1), isByAdministrator, LOCK_CLASS).orElseThrow();
             CountDownLatch ended = new CountDownLatch(1);

@@ -88,11 +88,6 @@ public final class DirectoryConnection implements AutoCloseable {
         return database;
     }
 
-    /** The {@link #database} for jobs, which together get only a share of its connections. */
-    Database databaseForJobs() {
-        return database.withLimit(new ConnectionShares.Limit(source::shares, this::isUp, true));
-    }
-
     /**
      * Returns the identity as of the last check. Waits like {@link #database}, but not while a server that is about
      * to stop still answers: that server may be waiting for a transaction of the caller.

@@ -56,7 +56,7 @@ public final class JobLock implements Job, AutoCloseable {
 
     /** The database for jobs. A transaction that has written throws NOT_READY unless this node holds the lock. */
     public Database database() {
-        return directory.databaseForJobs().withCheckBeforeCommit(this::requireHeld);
+        return directory.database().forLongWork().withCheckBeforeCommit(this::requireHeld);
     }
 
     /** Returns a job that runs {@code job} only while this node holds the lock. The job uses {@link #database}. */

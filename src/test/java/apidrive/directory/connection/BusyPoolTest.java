@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import apidrive.common.batch.FixedClient;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectCommitter;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BusyPoolTest {
     private static final int CONNECTIONS = 3;
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
     private final TestDatabase database = TestDatabase.migrated();
     private final NodeId node = new NodeId(UUID.randomUUID());
@@ -42,6 +45,9 @@ class BusyPoolTest {
 
     @BeforeEach
     void connect() {
+        database.execute("""
+                CREATE TABLE public.counter AS SELECT generate_series(1, 2) AS id, 0 AS count;
+                GRANT ALL ON public.counter TO PUBLIC""");
         pool.setDataSource(database.runner());
         pool.setMaximumPoolSize(CONNECTIONS);
         pool.setConnectionTimeout(1_000);
@@ -69,21 +75,34 @@ class BusyPoolTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_change_that_would_wait_for_a_slow_one_leaves_the_last_connection(boolean isReset) {
-        Database requests = directory.database();
-        hold("a", isReset ? requests.holding(List.of("eve", "group")) : requests.waitingFor("eve", "group"));
-        hold("b", requests);
-        await().until(() -> activeConnections() == 2);
-        database.execute("SELECT pg_sleep(0.2)");  // the first change is slow by now
+    void writers_that_wait_for_a_lock_leave_a_connection_and_then_commit_once(boolean isTransaction) {
+        lockOnOtherNode(1, end);
+        List<CompletableFuture<Integer>> writers = Stream.of("b", "c", "d", "e", "f", "g")
+                .map(address -> increment(address, 1, isTransaction)).toList();
+        awaitWaiters(CONNECTIONS - 1);
 
-        CompletableFuture<Void> change = hold("c", requests.waitingFor("group"));
-        await().until(() -> isPoolEmpty() || !TestThreads.in("ConnectionShares.stepBack").isEmpty());
+        for (int i = 0; i < 10; i++) {
+            assertThat(increment("a", 2, isTransaction)).succeedsWithin(MAX_WAIT);
+        }
 
-        assertThat(isPoolEmpty()).isFalse();
-        assertThat(new FixedClient("c", "").serve(() -> requests.waitingFor("other").first("SELECT", row -> true)))
-                .isPresent();
         end.complete(null);
-        change.join();
+        writers.forEach(CompletableFuture::join);
+        assertThat(database.number("SELECT count FROM public.counter WHERE id = 1")).isEqualTo(writers.size());
+    }
+
+    @Test
+    void a_writer_goes_on_when_its_lock_is_free_although_others_still_have_all_permits() {
+        CompletableFuture<Void> soon = new CompletableFuture<>();
+        lockOnOtherNode(1, end);
+        lockOnOtherNode(2, soon);
+        Stream.of("b", "c").forEach(address -> increment(address, 1, true));
+        awaitWaiters(2);
+        CompletableFuture<Integer> writer = increment("a", 2, true);
+        await().until(() -> !TestThreads.in("Permit.awaitNextAttempt").isEmpty());
+
+        soon.complete(null);
+
+        assertThat(writer).succeedsWithin(MAX_WAIT);
     }
 
     @Test
@@ -106,16 +125,31 @@ class BusyPoolTest {
                 .limit(CONNECTIONS).toList();
     }
 
-    private CompletableFuture<Void> hold(String address, Database through) {
-        return CompletableFuture.supplyAsync(() ->
-                new FixedClient(address, "").serve(() -> through.inTransaction(connection -> end.join())), threads);
+    private void lockOnOtherNode(int counter, CompletableFuture<Void> until) {
+        CompletableFuture<Void> locked = new CompletableFuture<>();
+        threads.execute(() -> new Database(database.runner()).run(connection -> {
+            Sql.run(connection, "SELECT FROM public.counter WHERE id = ? FOR UPDATE", counter);
+            locked.complete(null);
+            CompletableFuture.anyOf(until, end).join();
+        }));
+        assertThat(locked).succeedsWithin(MAX_WAIT);
+    }
+
+    private CompletableFuture<Integer> increment(String address, int counter, boolean isTransaction) {
+        String sql = "UPDATE public.counter SET count = count + 1 WHERE id = ?";
+        return CompletableFuture.supplyAsync(() -> new FixedClient(address, "").serve(() -> isTransaction
+                ? directory.database().inTransaction(connection -> Sql.run(connection, sql, counter))
+                : directory.database().update(sql, counter)), threads);
+    }
+
+    private void awaitWaiters(int count) {
+        await().until(() -> database.number("""
+                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                 WHERE datname = current_database() AND NOT granted
+                   AND waitstart < clock_timestamp() - interval '200 ms'""") >= count);
     }
 
     private boolean isPoolEmpty() {
-        return activeConnections() == CONNECTIONS;
-    }
-
-    private int activeConnections() {
-        return pool.isRunning() ? pool.getHikariPoolMXBean().getActiveConnections() : 0;
+        return pool.isRunning() && pool.getHikariPoolMXBean().getActiveConnections() == CONNECTIONS;
     }
 }
