@@ -24,6 +24,7 @@ import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.Problem;
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
@@ -107,10 +108,11 @@ class PackagesTest {
                     PathLookup.class);
 
     @ArchTest
-    static final ArchRule A_NODE_CONVERTS_TO_LOWER_CASE_IN_LINEAR_TIME = noClasses()
-            .that().resideOutsideOfPackage("apidrive.client..").and().doNotBelongToAnyOf(LowerCase.class)
-            .should().accessTargetWhere(DescribedPredicate.describe("it is String.toLowerCase",
-                    access -> access.getTarget().getFullName().startsWith("java.lang.String.toLowerCase")));
+    static final ArchRule A_NODE_CONVERTS_CASE_IN_LINEAR_TIME = noClasses()
+            .that().resideOutsideOfPackage("apidrive.client..")
+            .and().doNotBelongToAnyOf(LowerCase.class, UpperCase.class)
+            .should().accessTargetWhere(DescribedPredicate.describe("it is String.toLowerCase or toUpperCase",
+                    access -> access.getTarget().getFullName().matches("java.lang.String.to(Lower|Upper)Case.*")));
 
     @ArchTest
     static void no_package_imports_one_above_it(JavaClasses classes) {

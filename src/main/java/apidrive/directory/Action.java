@@ -1,8 +1,7 @@
 package apidrive.directory;
 
-import java.util.Locale;
-
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 
 /**
  * What a transaction of {@link Directory#change} does. The action decides how the space is locked, and whether an
@@ -44,7 +43,7 @@ public enum Action {
 
     /** Reads {@link #text()}. */
     public static Action of(String text) {
-        return valueOf(text.toUpperCase(Locale.ROOT));
+        return valueOf(UpperCase.of(text));
     }
 
     /**

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.text.Normalizer;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 import apidrive.common.name.FileName;
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 import apidrive.directory.FilePath;
 
 /** Names the entries of one zip file, so that unpacking it neither leaves the target folder nor overwrites a file. */
@@ -55,7 +55,7 @@ final class ZipNames {
     }
 
     private static String key(String path) {
-        return LowerCase.of(Normalizer.normalize(path, Normalizer.Form.NFC))
-                .toUpperCase(Locale.ROOT);  // some letters have two lower-case forms
+        // Both cases, because some letters have two lower-case forms.
+        return UpperCase.of(LowerCase.of(Normalizer.normalize(path, Normalizer.Form.NFC)));
     }
 }

@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Adler32;
 
+import apidrive.common.text.UpperCase;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.MultiHasher;
@@ -39,7 +39,7 @@ public final class Checksums {
     Checksums(HttpServletRequest request, MultiHasher hasher) {
         this.hasher = hasher;
         for (String checksum : Objects.requireNonNullElse(request.getHeader(HEADER), "").split(" ")) {
-            String[] parts = checksum.toUpperCase(Locale.ROOT).split(":", 2);
+            String[] parts = UpperCase.of(checksum).split(":", 2);
             if (parts.length < 2 && !checksum.isEmpty()) {
                 throw MALFORMED.because(HEADER + " must have the form SHA1:hex");
             }

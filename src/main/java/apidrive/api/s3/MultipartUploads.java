@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,6 +25,7 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.VerifiedBody;
+import apidrive.common.text.UpperCase;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.HashingStream;
 import apidrive.common.xml.XmlElement;
@@ -136,7 +136,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
             case SHA1, SHA256 -> List.of("COMPOSITE");
         }).orElse(List.of(""));
         String type = call.request().header(ObjectHeaders.CHECKSUM_TYPE).orElse(possible.get(0));
-        if (!possible.contains(type.toUpperCase(Locale.ROOT))) {
+        if (!possible.contains(UpperCase.of(type))) {
             throw S3Error.INVALID_REQUEST.because("The type of the checksum does not fit " + ALGORITHM + ".");
         }
         return type.equalsIgnoreCase("FULL_OBJECT");

@@ -5,7 +5,6 @@ import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -18,6 +17,7 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.text.UpperCase;
 import apidrive.directory.FileVersion;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.Precondition;
@@ -79,7 +79,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
     }
 
     private boolean isReplaced(String header) {
-        String directive = call.request().header(header).orElse("COPY").toUpperCase(Locale.ROOT);
+        String directive = UpperCase.of(call.request().header(header).orElse("COPY"));
         if (!directive.matches("COPY|REPLACE")) {
             throw MALFORMED.because(header + " must be COPY or REPLACE");
         }

@@ -1,13 +1,13 @@
 package apidrive.app.launch;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
 import apidrive.common.config.Setting;
 import apidrive.common.config.SettingGroup;
+import apidrive.common.text.UpperCase;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -24,7 +24,7 @@ final class SettingOptions {
         GroupedHelp.groupOptions(spec, GROUPS);
         for (Setting setting : Setting.values()) {
             spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class)
-                    .paramLabel(setting.key().toUpperCase(Locale.ROOT).replace('-', '_'))
+                    .paramLabel(UpperCase.of(setting.key()).replace('-', '_'))
                     .description(setting.meaning().replace("%", "%%") + (setting.defaultValue().isEmpty() ? ""
                             : ". Default: " + setting.defaultValue())).build());
         }

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -21,6 +20,7 @@ import apidrive.cluster.membership.member.ServerState;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 import apidrive.common.wire.NodeId;
 
 /** Stores this node's key and state, and the member list, so that membership survives a restart. */
@@ -127,7 +127,7 @@ public final class PeerTable {
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
                         reader.accept(new NodeId(rows.getObject(1, UUID.class)), rows.getBytes(2),
-                                ObservedState.valueOf(rows.getString(3).toUpperCase(Locale.ROOT)),
+                                ObservedState.valueOf(UpperCase.of(rows.getString(3))),
                                 Duration.ofMillis((long) (rows.getDouble(4) * 1_000)));
                     }
                 }

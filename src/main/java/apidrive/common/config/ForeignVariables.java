@@ -1,10 +1,11 @@
 package apidrive.common.config;
 
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import apidrive.common.text.UpperCase;
 
 /** Tells a misspelled setting from a variable that another program has set with the same prefix. */
 final class ForeignVariables {
@@ -39,7 +40,7 @@ final class ForeignVariables {
     }
 
     private static String letters(String key) {
-        return key.toUpperCase(Locale.ROOT).replaceAll("[_.-]", "");
+        return UpperCase.of(key).replaceAll("[_.-]", "");
     }
 
     /** Counts the characters that were added, dropped, replaced or swapped (optimal string alignment distance). */

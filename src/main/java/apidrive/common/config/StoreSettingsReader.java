@@ -7,13 +7,13 @@ import static apidrive.common.config.SettingValues.name;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.common.net.DesktopUrl;
+import apidrive.common.text.UpperCase;
 
 /** Reads the settings of the stores for pieces: clouds and desktop members. */
 final class StoreSettingsReader {
@@ -61,7 +61,7 @@ final class StoreSettingsReader {
             if (url.isEmpty()) {
                 return values.reject(setting, "must list authorize=URL, token=URL, api=URL or content=URL", Map.of());
             }
-            urls.put(CloudConfig.Endpoint.valueOf(pair.group(1).toUpperCase(Locale.ROOT)), url.get());
+            urls.put(CloudConfig.Endpoint.valueOf(UpperCase.of(pair.group(1))), url.get());
         }
         return Map.copyOf(urls);
     }

@@ -5,11 +5,11 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
+import apidrive.common.text.UpperCase;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
@@ -77,7 +77,7 @@ public final class ManifestWriter {
     private static void writeEntry(JsonGenerator generator, int order, ChunkId id, List<URI> urls, OptionalInt size,
             Optional<Digest> digest) throws IOException {
         generator.writeStartObject();
-        generator.writeStringField("Id", id.toString().toUpperCase(Locale.ROOT));
+        generator.writeStringField("Id", UpperCase.of(id.toString()));
         generator.writeNumberField("Order", order);
         int number = 0;
         for (URI url : urls) {

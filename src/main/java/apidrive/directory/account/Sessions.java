@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -17,6 +16,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 
@@ -295,7 +295,7 @@ public final class Sessions {
         Identity identity = new Identity(row.getString("name"),
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
                 Optional.of(id), Optional.empty());
-        Kind kind = Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT));
+        Kind kind = Kind.valueOf(UpperCase.of(row.getString("kind")));
         return new Session(id, identity, row.getString("hash"),
                 new Device(kind, row.getString("address"), row.getString("user_agent")),
                 Instants.instant(row, "created_at"), Instants.instant(row, "used_at"),

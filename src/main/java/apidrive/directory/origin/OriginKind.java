@@ -1,8 +1,7 @@
 package apidrive.directory.origin;
 
-import java.util.Locale;
-
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 
 /** The things that keep working when the credential that set them up has ended. */
 public enum OriginKind {
@@ -56,7 +55,7 @@ public enum OriginKind {
     }
 
     static OriginKind parse(String text) {
-        return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return valueOf(UpperCase.of(text).replace('-', '_'));
     }
 
     /** Whether the target is an account, which an intruder could take over or promote in this way. */

@@ -2,7 +2,8 @@ package apidrive.directory.rewind;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Locale;
+
+import apidrive.common.text.UpperCase;
 
 /** A row of {@code rewind_step}. Values that its kind does not use are 0 or null. */
 record Step(int number, Kind kind, int depth, long entry, long parent, String key, int version) {
@@ -13,7 +14,7 @@ record Step(int number, Kind kind, int depth, long entry, long parent, String ke
     enum Kind { LEAVE, TRASH, PLACE, REVERT }
 
     static Step of(ResultSet row) throws SQLException {
-        return new Step(row.getInt("number"), Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT)),
+        return new Step(row.getInt("number"), Kind.valueOf(UpperCase.of(row.getString("kind"))),
                 row.getInt("depth"), row.getLong("entry"), row.getLong("parent"), row.getString("key"),
                 row.getInt("version"));
     }

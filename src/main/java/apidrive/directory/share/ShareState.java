@@ -1,8 +1,7 @@
 package apidrive.directory.share;
 
-import java.util.Locale;
-
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 
 /** Whether a share works, or else why not. If several reasons hold, the first of them counts. */
 public enum ShareState {
@@ -24,6 +23,6 @@ public enum ShareState {
     }
 
     static ShareState parse(String text) {
-        return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return valueOf(UpperCase.of(text).replace('-', '_'));
     }
 }

@@ -8,13 +8,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.UpperCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.right.Caller;
@@ -97,6 +97,6 @@ public final class StoreRows {
                 : Optional.of(new Store.Failure(Instants.instant(row, "failing_since"), row.getString("error")));
         return new Store(address, Optional.ofNullable(row.getObject("space", Integer.class)), row.getString("name"),
                 row.getString("zone"), row.getBoolean("is_draining"), row.getBoolean("is_suspended"), usage, failure,
-                Store.Recheck.valueOf(row.getString("recheck").toUpperCase(Locale.ROOT)));
+                Store.Recheck.valueOf(UpperCase.of(row.getString("recheck"))));
     }
 }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -17,6 +16,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 import apidrive.directory.log.Fold;
 import apidrive.directory.log.FolderTotal;
 import apidrive.directory.right.Caller;
@@ -104,7 +104,7 @@ final class Mounts {
     }
 
     private void add(ResultSet row) throws SQLException {
-        Mount mount = new Mount(Mount.Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT)),
+        Mount mount = new Mount(Mount.Kind.valueOf(UpperCase.of(row.getString("kind"))),
                 row.getString("space_name"), row.getLong("entry"), row.getString("key"),
                 row.getBoolean("is_whole_space"), Instants.instant(row, "created_at"), row.getBoolean("is_encrypted"),
                 FolderTotal.of(row));

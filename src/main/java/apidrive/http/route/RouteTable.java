@@ -1,13 +1,13 @@
 package apidrive.http.route;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.config.ProtocolName;
+import apidrive.common.text.UpperCase;
 import apidrive.http.RequestPath;
 import apidrive.http.route.Route.Callers;
 import apidrive.http.route.Route.Flag;
@@ -146,6 +146,6 @@ public final class RouteTable {
     }
 
     private static <E extends Enum<E>> E value(Class<E> type, String text) {
-        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return Enum.valueOf(type, UpperCase.of(text).replace('-', '_'));
     }
 }

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,6 +17,7 @@ import apidrive.common.config.HifadhiConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.SharedKey;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.UpperCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.Answer;
@@ -85,7 +85,7 @@ public final class HifadhiProtocol implements Protocol {
     private Answer dispatch(HttpServletRequest http, String path) throws IOException {
         // An original instance puts a client's file name into a URL that it calls with the key. A name with "%2F.."
         // could thus reach another route.
-        boolean hasEncodedSlash = http.getRequestURI().toUpperCase(Locale.ROOT).contains("%2F");
+        boolean hasEncodedSlash = UpperCase.of(http.getRequestURI()).contains("%2F");
         List<Route> candidates = find(path).filter(found -> !hasEncodedSlash)
                 .orElseThrow(() -> new HifadhiError(404, "Not Found"));
         String method = http.getMethod().equals("HEAD") ? "GET" : http.getMethod();

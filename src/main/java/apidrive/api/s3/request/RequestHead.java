@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 import apidrive.http.FileUrl;
 import apidrive.http.form.Form;
 import jakarta.servlet.http.HttpServletRequest;
@@ -100,7 +100,7 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
         String lower = LowerCase.of(type[1]);
         Map<String, String> other = new HashMap<>(headers);
         other.put("content-type",
-                type[0] + "charset=" + (type[1].equals(lower) ? lower.toUpperCase(Locale.ROOT) : lower));
+                type[0] + "charset=" + (type[1].equals(lower) ? UpperCase.of(lower) : lower));
         return Optional.of(new RequestHead(method, address, other, parameters, query));
     }
 

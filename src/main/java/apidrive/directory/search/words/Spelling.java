@@ -1,11 +1,11 @@
 package apidrive.directory.search.words;
 
 import java.text.Normalizer;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
 
 /** Removes the differences that a search ignores: case, accents, and the form of Unicode (UAX #15). */
 public final class Spelling {
@@ -33,7 +33,7 @@ public final class Spelling {
             return LowerCase.of(text);
         }
         String plain = IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
-        String lower = LowerCase.of(plain.toUpperCase(Locale.ROOT));  // both, for the dotless i
+        String lower = LowerCase.of(UpperCase.of(plain));  // both, for the dotless i
         return Normalizer.normalize(REPLACEABLE.matcher(lower).replaceAll(found -> REPLACED.get(found.group())),
                 Normalizer.Form.NFC);
     }
