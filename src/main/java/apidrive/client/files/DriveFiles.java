@@ -5,7 +5,6 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -238,69 +237,6 @@ public final class DriveFiles {
                 () -> removed(folder.asFolder(), Outcome.REPEAT)));
     }
 
-    /**
-     * Lists the trash of a space: passes each entry that the caller may restore to {@code items}. Returns the number
-     * of entries that are left out because their paths cannot be decrypted.
-     */
-    int listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
-        int unreadable = 0;
-        Optional<String> after = Optional.of("0");
-        while (after.isPresent()) {
-            Document page = requireSuccess(top,
-                    get(top, "?trash&limit=1000&after=" + after.get())).document();
-            for (Document item : ServerResponse.documents(page, "Entries")) {
-                Optional<Document> plain = decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item));
-                plain.ifPresent(items);
-                unreadable += plain.isEmpty() ? 1 : 0;
-            }
-            after = page.text("Next");
-        }
-        return unreadable;
-    }
-
-    /** Moves an item of the trash to {@code to}, or else to its old path. Returns false if that is taken. */
-    boolean restore(DrivePath top, Document item, Optional<DrivePath> to) throws InterruptedException {
-        ServerResponse answer = change("POST", top, "?restore=" + item.number("Number").orElseThrow()
-                + to.map(path -> "&to=" + ServerUrl.encoded(stored(path).path())).orElse(""), Map.of(),
-                () -> Outcome.UNKNOWN);
-        if (answer.problem().equals(Optional.of(Problem.FILE_EXISTS))) {
-            return false;
-        }
-        requireSuccess(top, answer);
-        return true;
-    }
-
-    /** Restores the items of a group that were at or below a folder. Returns false if some paths are taken. */
-    boolean restoreGroup(DrivePath folder, String group) throws InterruptedException {
-        Document answer;
-        do {
-            answer = requireSuccess(folder, change("POST", folder, "?restore&group=" + ServerUrl.encoded(group),
-                    Map.of(), () -> Outcome.UNKNOWN)).document();
-        } while (!answer.get("IsComplete", Boolean.class).orElseThrow());
-        return answer.number("Taken").orElseThrow() == 0;
-    }
-
-    /** Asks what a rewind would change, by stored paths. {@code paging} continues the query. */
-    public Document previewRewind(DrivePath folder, Instant moment, String paging) throws InterruptedException {
-        return requireSuccess(folder, await(rewind("GET", folder, moment, paging))).document();
-    }
-
-    /** Starts a rewind, and returns its status. It is never repeated, which would replace that status. */
-    public Document startRewind(DrivePath folder, Instant moment) throws InterruptedException {
-        return requireSuccess(folder,
-                new Change(server, () -> rewind("POST", folder, moment, ""), () -> Outcome.UNKNOWN).send()).document();
-    }
-
-    /** Returns the status of the running or last rewind in the folder's space. */
-    public Document lastRewind(DrivePath folder) throws InterruptedException {
-        return requireSuccess(folder, get(folder.top(), "?rewind")).document();
-    }
-
-    private CompletableFuture<ServerResponse> rewind(String method, DrivePath folder, Instant moment, String more) {
-        return http.slowExchange(method, url(folder, "?rewind=" + ServerUrl.encoded(moment.toString()) + more),
-                headers(Map.of()), MAX_ANSWER_BYTES);
-    }
-
     /** Deletes a file with all its versions, or a folder with everything in it. */
     void delete(DrivePath path) throws InterruptedException {
         ServerResponse answer = change("DELETE", path, path.isFolder() ? "?recursive" : "", Map.of(),
@@ -405,12 +341,17 @@ public final class DriveFiles {
             throw new CommandFailure(ExitCode.FAILED, "the server cannot copy or move files into or out of an "
                     + "encrypted space; copy them to this computer first");
         }
-        URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
-        return new Change(server, () -> http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES),
-                confirmed(from, check)).send();
+        String toOtherSpace = query + "&space=" + ServerUrl.encoded(space(to));
+        return new Change(server, () -> slowRequest("POST", from, toOtherSpace), confirmed(from, check)).send();
     }
 
-    private ServerResponse change(String method, DrivePath path, String query, Map<String, String> extra,
+    /** Sends a request without a body, whose answer may take minutes. */
+    CompletableFuture<ServerResponse> slowRequest(String method, DrivePath path, String query) {
+        return http.slowExchange(method, url(path, query), headers(Map.of()), MAX_ANSWER_BYTES);
+    }
+
+    /** Sends a change. If its outcome is unknown, {@code check} finds out whether to repeat it. */
+    ServerResponse change(String method, DrivePath path, String query, Map<String, String> extra,
             Change.Check check) throws InterruptedException {
         URI url = url(path, query);
         return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(extra),
@@ -421,12 +362,12 @@ public final class DriveFiles {
         return requireSuccess(file, get(file, "?info")).document();
     }
 
-    private ServerResponse get(DrivePath path, String query) throws InterruptedException {
+    ServerResponse get(DrivePath path, String query) throws InterruptedException {
         return await(http.exchange("GET", url(path, query), BodyPublishers.noBody(), headers(Map.of()),
                 MAX_ANSWER_BYTES));
     }
 
-    private ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {
+    ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {
         try {
             return exchange.get();
         } catch (ExecutionException e) {
@@ -439,11 +380,11 @@ public final class DriveFiles {
     }
 
     /** The path as the server knows it. */
-    private DrivePath stored(DrivePath path) {
+    DrivePath stored(DrivePath path) {
         return key(path).map(key -> new DrivePath(path.space(), key.encryptPath(path.path()))).orElse(path);
     }
 
-    private Optional<Decryption> decryption(DrivePath path) {
+    Optional<Decryption> decryption(DrivePath path) {
         return key(path).map(key -> new Decryption(reader(HEADER_RETRY_TIMEOUT), key));
     }
 

@@ -55,15 +55,15 @@ public final class RestoreCommand extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         try (Http http = drive.http()) {
-            DriveFiles files = drive.files(http);
-            return drive.forEach(paths, path -> restoreOrList(path, files));
+            DriveHistory history = new DriveHistory(drive.files(http));
+            return drive.forEach(paths, path -> restoreOrList(path, history));
         }
     }
 
-    private void restoreOrList(DrivePath path, DriveFiles files) throws InterruptedException {
+    private void restoreOrList(DrivePath path, DriveHistory history) throws InterruptedException {
         DrivePath top = path.top();
         List<Document> trash = new ArrayList<>();
-        int unreadable = files.listTrash(top, trash::add);
+        int unreadable = history.listTrash(top, trash::add);
         if (unreadable > 0) {
             err().println("apidrive: " + top + ": " + unreadable + " of the names in its trash "
                     + "cannot be decrypted; they were changed on the server");
@@ -71,7 +71,7 @@ public final class RestoreCommand extends Subcommand {
         if (path.equals(top)) {
             print(top, trash);
         } else if (!restored.contains(path.asFile())) {
-            restore(path, trash, files);
+            restore(path, trash, history);
         }
     }
 
@@ -92,25 +92,25 @@ public final class RestoreCommand extends Subcommand {
         out.flush();
     }
 
-    private void restore(DrivePath path, List<Document> trash, DriveFiles files) throws InterruptedException {
+    private void restore(DrivePath path, List<Document> trash, DriveHistory history) throws InterruptedException {
         DrivePath top = path.top();
         Document last = last(trash, path).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
                 path + " is not in the trash; to list the trash, run apidrive restore " + top));
         if (!isTogether && !path.asFolder().contains(path(last))) {
-            restoreTaken(top, files.restore(top, last, Optional.empty()) ? List.of() : List.of(last), files);
+            restoreTaken(top, history.restore(top, last, Optional.empty()) ? List.of() : List.of(last), history);
             return;
         }
         DrivePath folder = isTogether ? top : path.asFolder();
         Predicate<Document> isWanted = item -> group(item).equals(group(last)) && folder.contains(path(item));
-        if (!files.restoreGroup(folder, group(last))) {
+        if (!history.restoreGroup(folder, group(last))) {
             List<Document> left = new ArrayList<>();
-            files.listTrash(top, left::add);
-            restoreTaken(top, left.stream().filter(isWanted).toList(), files);
+            history.listTrash(top, left::add);
+            restoreTaken(top, left.stream().filter(isWanted).toList(), history);
         }
         trash.stream().filter(isWanted).forEach(item -> restored.add(top.child(path(item)).asFile()));
     }
 
-    private void restoreTaken(DrivePath top, List<Document> items, DriveFiles files) throws InterruptedException {
+    private void restoreTaken(DrivePath top, List<Document> items, DriveHistory history) throws InterruptedException {
         if (!items.isEmpty() && !keepsBoth) {
             DrivePath first = top.child(path(items.get(0)));
             throw new CommandFailure(ExitCode.FAILED, first + (items.size() == 1 ? " is" : " and "
@@ -120,7 +120,7 @@ public final class RestoreCommand extends Subcommand {
         for (Document item : items) {
             DrivePath old = top.child(path(item));
             int number = 2;
-            while (!files.restore(top, item, Optional.of(old.numbered(number)))) {
+            while (!history.restore(top, item, Optional.of(old.numbered(number)))) {
                 if (++number > MAX_NUMBER) {
                     throw new CommandFailure(ExitCode.FAILED, old + ": all names with a number are taken");
                 }

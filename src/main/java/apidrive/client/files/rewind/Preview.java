@@ -7,6 +7,7 @@ import java.util.Optional;
 
 import apidrive.client.cli.Table;
 import apidrive.client.files.DriveFiles;
+import apidrive.client.files.DriveHistory;
 import apidrive.client.files.DrivePath;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
@@ -18,22 +19,24 @@ final class Preview {
     private static final String ROW = "%-7s  %s%s%n";
 
     private final DriveFiles files;
+    private final DriveHistory history;
     private final DrivePath folder;
     private final Instant moment;
     private final Document summary;
 
     Preview(DriveFiles files, DrivePath folder, Instant moment) throws InterruptedException {
         this.files = files;
+        this.history = new DriveHistory(files);
         this.folder = folder;
         this.moment = moment;
-        this.summary = files.previewRewind(folder, moment, "&limit=1");
+        this.summary = history.previewRewind(folder, moment, "&limit=1");
     }
 
     /** Prints one line for each file and folder with this effect. */
     void printItems(Effect effect, PrintWriter out) throws InterruptedException {
         String after = "";
         for (long left = count(effect); left > 0; ) {
-            List<Document> items = ServerResponse.documents(files.previewRewind(folder, moment,
+            List<Document> items = ServerResponse.documents(history.previewRewind(folder, moment,
                     "&only=" + effect.text() + "&limit=" + PAGE + "&after=" + ServerUrl.encoded(after)), "Entries");
             for (Document item : items) {
                 after = item.text("Path").orElseThrow();

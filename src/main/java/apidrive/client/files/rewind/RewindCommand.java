@@ -13,6 +13,7 @@ import apidrive.client.cli.Progress;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DriveFiles;
+import apidrive.client.files.DriveHistory;
 import apidrive.client.files.DriveOptions;
 import apidrive.client.files.DrivePath;
 import apidrive.client.http.Http;
@@ -66,12 +67,12 @@ public final class RewindCommand extends Subcommand {
             if (preview.isEmpty()) {
                 note("nothing has changed since then");
             }
-            return isDryRun || preview.isEmpty() ? ExitCode.DONE : rewind(files, folder, moment);
+            return isDryRun || preview.isEmpty() ? ExitCode.DONE : rewind(new DriveHistory(files), folder, moment);
         }
     }
 
-    private int rewind(DriveFiles files, DrivePath folder, Instant moment) throws InterruptedException {
-        Document started = files.startRewind(folder, moment);
+    private int rewind(DriveHistory history, DrivePath folder, Instant moment) throws InterruptedException {
+        Document started = history.startRewind(folder, moment);
         if (number(started, "Steps") == 0) {
             note("there is nothing that a rewind can change");
             return ExitCode.DONE;
@@ -79,7 +80,7 @@ public final class RewindCommand extends Subcommand {
         // Before the wait, because the server goes on if this command is interrupted.
         out().println("to undo: " + command(folder, started.text("UndoTo").orElseThrow()));
         out().flush();
-        long skipped = number(awaitEnd(files, folder, started), "Skipped");
+        long skipped = number(awaitEnd(history, folder, started), "Skipped");
         if (skipped > 0) {
             note(skipped + " steps were skipped, because files are locked or have changed; to try them again, run "
                     + command(folder, moment.toString()));
@@ -90,13 +91,13 @@ public final class RewindCommand extends Subcommand {
     }
 
     /** Returns the last known status. The server has only that of the newest rewind, which begins after this one. */
-    private Document awaitEnd(DriveFiles files, DrivePath folder, Document started) throws InterruptedException {
+    private Document awaitEnd(DriveHistory history, DrivePath folder, Document started) throws InterruptedException {
         Document status = started;
         try (Progress progress = new Progress(err(), false, Progress.isTerminal(), "rewinding",
                 number(started, "Steps") - number(started, "Done"), Progress.PLAIN_COUNT)) {
             while (!status.get("IsFinished", Boolean.class).orElseThrow()) {
                 Thread.sleep(POLL_INTERVAL.toMillis());
-                Document next = files.lastRewind(folder);
+                Document next = history.lastRewind(folder);
                 if (!next.text("StartedAt").equals(started.text("StartedAt"))) {
                     break;
                 }
