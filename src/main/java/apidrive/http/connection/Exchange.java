@@ -40,7 +40,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
-    private static final int WAITING_ROUTE_BYTES = 1 << 20;  // the parsed request, and a page of a streamed list
     private static final Runnable NOTHING = () -> { };
 
     private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
@@ -55,7 +54,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final String address;
     private final String credential;
     private final boolean onlyReads;
-    private final long containerBytes;
     private final FilterChain route;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -65,14 +63,13 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final BlockingRequest request;
     private final BlockingResponse response;
     private final AnswerEnd end;
+    private final ExchangeMemory memory;
     private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
     private final Turn turn = new Turn();
     private State state = State.RECEIVING;
     private long stateSince;
-    private long mostBuffered;
     private Thread routeThread;
     private boolean mayBlock;
-    private boolean hasPermit;
     private boolean isDiscardQueued;
     private ProblemException cancellation;
     private volatile boolean isShed;
@@ -84,7 +81,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
-        this.containerBytes = Container.heapBytes(request);
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -93,6 +89,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.request = new BlockingRequest(request, in);
         this.response = new BlockingResponse(this, response, out);
         this.end = new AnswerEnd(this.request, this.response, in, out);
+        this.memory = new ExchangeMemory(Container.heapBytes(request), in, out, shared.growth());
     }
 
     /** Registers with the container, which reports the first event after the filter has returned. */
@@ -119,7 +116,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         synchronized (this) {
             change.run();
             next = advance();
-            reportGrowth();
+            memory.reportGrowth();
             notifyAll();
         }
         next.run();
@@ -127,7 +124,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public synchronized void awaitEvent() throws InterruptedIOException {
-        reportGrowth();
+        memory.reportGrowth();
         endTurn();
         try {
             wait();
@@ -157,16 +154,12 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public synchronized void notePermit() {
-        hasPermit = true;
+        memory.notePermit();
     }
 
-    /** The memory that the exchange uses without a thread, or while a route without a permit waits to write. */
+    /** See {@link ExchangeMemory#idleBytes}. */
     synchronized long idleBytes() {
-        long buffers = containerBytes + in.bufferedBytes() + out.bufferedBytes();
-        if (state != State.RUNNING) {
-            return buffers;
-        }
-        return out.isFull() && !hasPermit ? buffers + WAITING_ROUTE_BYTES : 0;
+        return memory.idleBytes(isRunning());
     }
 
     @Override
@@ -294,14 +287,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public void onStartAsync(AsyncEvent event) {
         // a request becomes asynchronous only once
-    }
-
-    private void reportGrowth() {
-        long growth = in.bufferedBytes() + out.bufferedBytes() - mostBuffered;
-        if (growth > 0) {
-            mostBuffered += growth;
-            shared.growth().add(growth);
-        }
     }
 
     /** Returns the step that must follow outside the lock. */
