@@ -178,6 +178,17 @@ class ContentSearchTest {
         assertThat(ada.find("common", "limit=170")).hasSize(520).doesNotHaveDuplicates();
     }
 
+    @Test
+    void only_the_first_three_words_are_ranked_by_their_distance() {
+        String gap = " and".repeat(200) + " ";
+        ada.write("first.txt", "red and and and and green" + gap + String.join(gap, "blue", "cat", "dog", "fox"));
+        ada.write("last.txt", String.join(gap, "red", "green", "blue cat dog fox"));
+        awaitIndex(ada);
+
+        assertThat(ada.find("red green blue cat dog fox")).first().asString().endsWith("first.txt");
+        assertThat(ada.find("cat dog fox red green blue")).first().asString().endsWith("last.txt");
+    }
+
     private long rows() {
         return directory.first(ROWS, row -> row.getLong(1), ada.name()).orElseThrow();
     }

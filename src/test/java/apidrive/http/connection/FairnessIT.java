@@ -51,6 +51,7 @@ class FairnessIT {
 
     private static TestNode node;
     private static TestClient ada;
+    private static TestClient eveInBrowser;
     private static String eve;
 
     private final List<Socket> flood = new ArrayList<>();
@@ -61,7 +62,8 @@ class FairnessIT {
                 "open-network", "false"));
         TestClient administrator = TestAccounts.administrator(node);
         ada = TestAccounts.invite(administrator, "ada");
-        eve = "Authorization: Bearer " + TestAccounts.appPassword(TestAccounts.invite(administrator, "eve"));
+        eveInBrowser = TestAccounts.invite(administrator, "eve");
+        eve = "Authorization: Bearer " + TestAccounts.appPassword(eveInBrowser);
     }
 
     @AfterAll
@@ -133,6 +135,25 @@ class FairnessIT {
         }
 
         assertThat(statuses()).containsOnly(201);
+    }
+
+    @Test
+    void revocations_and_uploads_from_many_addresses_that_wait_for_one_space_leave_a_connection() throws Exception {
+        String session = "Authorization: Bearer " + TestAccounts.jwt(eveInBrowser);
+        try (Connection lock = lock(LOCK_SPACE)) {
+            for (int number = 0; number < 15; number++) {
+                flood.add(send("203.0.113." + number, session,
+                        "DELETE /api/drive/account/credentials/" + UUID.randomUUID() + "?suspend=true", 0, ""));
+                flood.add(send("203.0.113." + (100 + number), eve, "PUT /dav/eve/upload" + number, 1, "x"));
+            }
+            await().until(() -> TestThreads.in("PriorityTransaction.call").size() == 15);
+            awaitBlocked(6);
+
+            signInListAndUpload(HOME);
+            lock.rollback();
+        }
+
+        assertThat(statuses()).containsOnly(404, 201);
     }
 
     @Test
