@@ -71,10 +71,11 @@ public final class ConnectionShares {
         long start = System.nanoTime();
         hasPlace.set(true);
         try (LockWaits.Permit permit = lockWaits.newPermit()) {
-            while (true) {
+            for (boolean isFirst = true; ; isFirst = false) {
                 try {
                     return inShare(limit, start, () -> work.apply(permit.beginAttempt()));
                 } catch (SqlFailure e) {
+                    start = isFirst ? System.nanoTime() : start;  // long work must still get its second attempt
                     if (!isRepeatable || !permit.wasMissingFor(e) || mustGiveUp(Client.current(), start)) {
                         throw e;
                     }
