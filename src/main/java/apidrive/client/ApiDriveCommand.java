@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import apidrive.client.cli.CommandFailure;
@@ -83,16 +84,22 @@ public final class ApiDriveCommand {
     private ApiDriveCommand() {
     }
 
-    /** Returns all commands of the client. The caller may add more. */
+    /** Returns all commands of the client. */
     public static CommandLine commandLine() {
+        return commandLine(commands -> { });
+    }
+
+    /** Lets the caller add commands first: picocli gives converters only to those that exist. */
+    public static CommandLine commandLine(Consumer<CommandLine> addMore) {
         CommandLine commands = new CommandLine(new ApiDriveCommand());
+        groupOptions(commands);
+        addMore.accept(commands);
         commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parseArgument));
         commands.registerConverter(OutputPath.class, text -> convert(text, OutputPath::parse));
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
         commands.registerConverter(Duration.class, new DurationConverter());
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         GroupedHelp.groupCommands(commands.getCommandSpec(), COMMANDS);
-        groupOptions(commands);
         commands.setParameterExceptionHandler(ApiDriveCommand::usageError);
         commands.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println("apidrive: "

@@ -17,8 +17,13 @@ public final class TestAccounts {
 
     /** Returns a client with an administrator's token of the node. */
     public static TestClient administrator(TestNode node) {
-        return TestClient.of(node).bearer(new Database(node.directory().runner()).inTransaction(connection ->
-                Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
+        return TestClient.of(node).bearer(administratorToken(node));
+    }
+
+    /** Creates an administrator's token of the node. */
+    public static String administratorToken(TestNode node) {
+        return new Database(node.directory().runner()).inTransaction(connection ->
+                Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text());
     }
 
     /** Lets people who are not administrators add stores, or forbids it again. This node applies it at once. */

@@ -6,28 +6,31 @@ import apidrive.client.login.AdminOptions;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code join-token}: prints a token with which one further node joins the drive. */
+@Command(name = "join-token")
 final class JoinTokenCommand {
     private static final int FAILED = 1;
     private static final String STORAGE = "--storage";
 
-    private final AdminOptions admin = new AdminOptions();
+    @Mixin
+    private AdminOptions admin;
 
     /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
-        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
-        spec.name("join-token").mixinStandardHelpOptions(true);
+        CommandSpec spec = CommandSpec.forAnnotatedObject(this);
+        spec.mixinStandardHelpOptions(true);
         spec.usageMessage().description(
                 "Prints a token with which one further node joins, within an hour: apidrive serve --join TOKEN.",
                 "Run it on a full node, with the same settings as that node; or anywhere with --server, as an "
                         + "administrator.");
         spec.addOption(OptionSpec.builder(STORAGE).type(boolean.class)
                 .description("The new node only stores data, and gets no master key.").build());
-        spec.addMixin("admin", CommandSpec.forAnnotatedObject(admin));
         SettingOptions.addTo(spec);
         return spec;
     }

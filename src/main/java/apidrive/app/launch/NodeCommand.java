@@ -9,7 +9,6 @@ import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.http.ServerUrl;
 import apidrive.common.config.ConfigException;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -23,7 +22,7 @@ abstract class NodeCommand extends Subcommand {
     final CommandLine withSettings() {
         CommandLine command = new CommandLine(this);
         SettingOptions.addHiddenTo(command.getCommandSpec());
-        return command.registerConverter(ServerUrl.class, ServerUrl::parseArgument);
+        return command;
     }
 
     @Override

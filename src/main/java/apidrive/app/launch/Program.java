@@ -24,17 +24,18 @@ public final class Program {
         ServeCommand serve = new ServeCommand(war, unpacked);
         AdminLinkCommand adminLink = new AdminLinkCommand();
         JoinTokenCommand joinToken = new JoinTokenCommand();
-        CommandLine commands = ApiDriveCommand.commandLine();
-        commands.addSubcommand(SERVE, serve.spec());
-        commands.addSubcommand(ADMIN_LINK, adminLink.spec());
-        commands.addSubcommand(JOIN_TOKEN, joinToken.spec());
         DirectoryCommand directory = new DirectoryCommand();
-        commands.addSubcommand(DirectoryCommand.NAME, directory.spec());
         KeysCommand keys = new KeysCommand();
-        commands.addSubcommand(KeysCommand.NAME, keys.spec());
-        commands.addSubcommand(new DemoCommand(war));
-        Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand())
-                .forEach(command -> commands.addSubcommand(command.withSettings()));
+        CommandLine commands = ApiDriveCommand.commandLine(all -> {
+            all.addSubcommand(SERVE, serve.spec());
+            all.addSubcommand(ADMIN_LINK, adminLink.spec());
+            all.addSubcommand(JOIN_TOKEN, joinToken.spec());
+            all.addSubcommand(DirectoryCommand.NAME, directory.spec());
+            all.addSubcommand(KeysCommand.NAME, keys.spec());
+            all.addSubcommand(new DemoCommand(war));
+            Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand())
+                    .forEach(command -> all.addSubcommand(command.withSettings()));
+        });
         return commands.setExecutionStrategy(parsed -> {
             ParseResult last = last(parsed);
             String name = last.commandSpec().name();

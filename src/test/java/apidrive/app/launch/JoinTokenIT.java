@@ -7,9 +7,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
+import apidrive.app.TestNode;
+import apidrive.common.config.JoinToken;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -42,6 +46,16 @@ class JoinTokenIT {
                 assertThat(TestClient.of(otherUrl).with("Range", "bytes=0-4")
                         .read("/api/drive/files/public/notes/hello?info=false")).isEqualTo("notes");
             }
+        }
+    }
+
+    @Test
+    void an_administrator_gets_a_token_from_another_machine() throws Exception {
+        try (TestNode node = TestNode.start(Map.of("open-network", "false"))) {
+            Path file = Files.writeString(folder.resolve("token"), TestAccounts.administratorToken(node));
+
+            assertThat(JoinToken.parse(token("--server", node.uri("").toString(), "--token-file", file.toString())))
+                    .isPresent();
         }
     }
 
