@@ -75,6 +75,7 @@ public final class PeerClient implements AutoCloseable {
     private final PoolingAsyncClientConnectionManager connections;
     private final ScheduledThreadPoolExecutor timer;
     private final HostResolver hosts;
+    private final PeerQueues queues;
     /** How many milliseconds each peer's clock is ahead of this node's, according to its last refusal. */
     private final Cache<URI, Long> clockOffsets = Caffeine.newBuilder().maximumSize(MAX_HOSTS)
             .executor(Runnable::run).build();
@@ -91,6 +92,7 @@ public final class PeerClient implements AutoCloseable {
         this.timer = new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-peer-timer"));
         timer.setRemoveOnCancelPolicy(true);
         this.hosts = new HostResolver(addresses, timer);
+        this.queues = new PeerQueues(MAX_CONNECTIONS, timer);
         this.connections = PoolingAsyncClientConnectionManagerBuilder.create()
                 .setDnsResolver(OutgoingHttp.checked(hosts::checkedAddresses))
                 .setTlsStrategy(ClientTlsStrategyBuilder.create().setSslContext(tls).buildAsync())
@@ -157,7 +159,8 @@ public final class PeerClient implements AutoCloseable {
             if (failure != null) {
                 answer.completeExceptionally(translate(peer, failure));
             } else if (!answer.isDone()) {
-                exchange(new Request(node, peer, path, body, RequestSigner.digest(body), maxBytes, answer), true);
+                Request request = new Request(node, peer, path, body, RequestSigner.digest(body), maxBytes, answer);
+                queues.enqueue(peer, path, answer, () -> CompletableFuture.allOf(exchange(request, true), answer));
             }
         });
         return answer;
@@ -206,13 +209,23 @@ public final class PeerClient implements AutoCloseable {
         }
     }
 
-    private void exchange(Request request, boolean isFirstAttempt) {
+    /**
+     * Returns a future that completes when the call has its connection, or gets none. The lease is never cancelled,
+     * because the pool would still lend the connection, and never get it back.
+     */
+    private CompletableFuture<Void> exchange(Request request, boolean isFirstAttempt) {
         URI peer = request.peer();
         CompletableFuture<byte[]> answer = request.answer();
         HttpHost host = new HttpHost(peer.getScheme(), PeerAddress.stripBrackets(peer.getHost()), peer.getPort());
-        Future<?> lease = client.lease(host, new ForwardingCallback<>(peer, answer) {
+        CompletableFuture<Void> leased = new CompletableFuture<>();
+        client.lease(host, new ForwardingCallback<>(peer, leased) {
             @Override
             public void completed(AsyncClientEndpoint connection) {
+                leased.complete(null);
+                if (answer.isDone()) {
+                    connection.releaseAndReuse();
+                    return;
+                }
                 answer.whenComplete((bytes, failure) -> {
                     if (failure != null) {
                         connection.releaseAndDiscard();
@@ -229,9 +242,9 @@ public final class PeerClient implements AutoCloseable {
                         answerCallback(request, isFirstAttempt, fields.get(RequestSigner.PROOF), connection));
             }
         });
-        answer.whenComplete((bytes, failure) -> {
+        return leased.whenComplete((any, failure) -> {
             if (failure != null) {
-                lease.cancel(true);
+                answer.completeExceptionally(failure);
             }
         });
     }
@@ -336,24 +349,24 @@ public final class PeerClient implements AutoCloseable {
             int maxBytes, CompletableFuture<byte[]> answer) {
     }
 
-    /** Forwards failure and cancellation to the answer's future. */
+    /** Forwards failure and cancellation to a future. */
     private abstract static class ForwardingCallback<T> implements FutureCallback<T> {
         private final URI peer;
-        private final CompletableFuture<byte[]> answer;
+        private final CompletableFuture<?> target;
 
-        ForwardingCallback(URI peer, CompletableFuture<byte[]> answer) {
+        ForwardingCallback(URI peer, CompletableFuture<?> target) {
             this.peer = peer;
-            this.answer = answer;
+            this.target = target;
         }
 
         @Override
         public void failed(Exception failure) {
-            answer.completeExceptionally(translate(peer, failure));
+            target.completeExceptionally(translate(peer, failure));
         }
 
         @Override
         public void cancelled() {
-            answer.cancel(false);
+            target.cancel(false);
         }
     }
 }

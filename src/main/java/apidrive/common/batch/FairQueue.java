@@ -114,9 +114,9 @@ public final class FairQueue {
                 client.map(Client::credential).orElse(""));
     }
 
-    /** Asks for a place for a job. All jobs together have the share of one client. The caller must release it. */
-    public Ticket enterAsJob() {
-        return enter(new Ticket(Optional.empty(), true), "jobs", "");
+    /** Asks for a place. All tickets of a group together have the share of one client. The caller must release it. */
+    public Ticket enterInGroup(String group) {
+        return enter(new Ticket(Optional.empty(), true), group, "");
     }
 
     /**

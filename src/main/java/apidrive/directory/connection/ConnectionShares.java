@@ -101,7 +101,7 @@ public final class ConnectionShares {
 
     private FairQueue.Ticket await(BooleanSupplier isUp, long startNanos) {
         Optional<Client> client = Client.current();
-        FairQueue.Ticket ticket = client.isPresent() ? queue.enter(client) : queue.enterAsJob();
+        FairQueue.Ticket ticket = client.isPresent() ? queue.enter(client) : queue.enterInGroup("jobs");
         ticket.awaitWhile(() -> isUp.getAsBoolean() && !mustGiveUp(client, startNanos));
         if (mustGiveUp(client, startNanos)) {
             ticket.release();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -35,6 +37,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
 import apidrive.testing.LogRecorder;
 import apidrive.testing.Ports;
+import com.google.common.collect.Lists;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +110,26 @@ class PeerClientTest {
         }
 
         assertThat(connections).isEqualTo(1);
+    }
+
+    @Test
+    void calls_that_hang_or_give_up_while_they_wait_leave_connections_to_later_ones() {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        opened.add(() -> end.complete(null));
+        URI peer = server((request, out) -> {
+            if (request.endsWith("hang")) {
+                end.join();
+            }
+            out.write((OK + "Content-Length: 0\r\n\r\n").getBytes(US_ASCII));
+        });
+        PeerClient client = client(open());
+        List<CompletableFuture<byte[]>> calls = Stream.generate(() -> client.send(NodeId.LOWEST, peer, "/api/peer/x",
+                List.of(US_ASCII.encode("hang")), Duration.ofHours(1), 0)).limit(200).toList();
+        await().until(() -> requests.size() >= 40);
+
+        assertThat(client.call(peer, "/api/peer/other", new byte[0], MAX_WAIT, 0)).isEmpty();
+        Lists.reverse(calls).forEach(call -> call.cancel(true));
+        assertThat(client.call(peer, "/api/peer/x", new byte[0], MAX_WAIT, 0)).isEmpty();
     }
 
     @Test

@@ -21,7 +21,7 @@ class FairQueueTest {
     void all_jobs_together_have_the_share_of_one_client() {
         FairQueue places = new FairQueue(9, FairQueue.UNLIMITED);
 
-        IntStream.range(0, 9).forEach(job -> places.enterAsJob());
+        IntStream.range(0, 9).forEach(job -> places.enterInGroup("jobs"));
 
         assertThat(places.running()).isEqualTo(6);
     }
