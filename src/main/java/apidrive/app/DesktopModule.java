@@ -42,7 +42,8 @@ final class DesktopModule implements AutoCloseable {
         this.nodes = new DesktopNodes(fullNodes, network.view());
         this.members = new Desktops(id -> stores.find(id).map(Store::address),
                 new StoreStates(context.directoryDatabase())::markHealthy, nodes::addresses);
-        this.relay = new DesktopRelay(members, nodes, network.client(), context.directory().connection()::identity);
+        this.relay = new DesktopRelay(members, nodes, network.client(), context.directory().connection()::identity,
+                id -> stores.find(id).map(Store::owner).orElse(""));
         this.fingerprint = () -> selfSigned(context).fingerprint();
         this.configured = config.tlsPort().flatMap(port -> context.config().serve().tls()).map(CertificateJob::new);
         this.tls = config.tlsPort().map(port -> createTls(context));

@@ -3,12 +3,10 @@ package apidrive.piece;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -16,10 +14,12 @@ import java.util.function.Function;
 import apidrive.common.job.Futures;
 import apidrive.common.job.Job;
 import apidrive.common.job.Threads;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 
 /**
- * A job with one task for each space or store. Tasks run on their own threads and take turns, so one user's slow store
- * does not hold up the others.
+ * A job with one task for each space or store. Tasks run on their own threads and take turns, and one owner gets at
+ * most half of the threads. So one user's slow stores do not hold up the others.
  *
  * @param <K> identifies a space or a store
  */
@@ -41,18 +41,21 @@ final class ParallelJob<K> implements Job {
     }
 
     /** {@code dueAt} completes when the task's turn ends, with the time of its next turn. */
-    private record Turn(Task task, CompletableFuture<Instant> dueAt) {
+    private record Turn(Task task, Object owner, CompletableFuture<Instant> dueAt) {
+        Turn next(CompletableFuture<Instant> nextDueAt) {
+            return new Turn(task, owner, nextDueAt);
+        }
     }
 
     private final Settings settings;
-    private final Function<Instant, Collection<K>> keys;
+    private final Function<Instant, Map<K, ?>> keys;
     private final Function<K, Task> newTask;
     private final Executor executor;
     private final InstantSource clock;
     private final Map<K, Turn> turns = new HashMap<>();
 
-    /** {@code keys} returns the spaces or stores that need a task at the given time. */
-    ParallelJob(Settings settings, Function<Instant, Collection<K>> keys, Function<K, Task> newTask,
+    /** {@code keys} returns the spaces or stores that need a task at the given time, each with its owner. */
+    ParallelJob(Settings settings, Function<Instant, Map<K, ?>> keys, Function<K, Task> newTask,
             Executor executor, InstantSource clock) {
         this.settings = settings;
         this.keys = keys;
@@ -74,24 +77,35 @@ final class ParallelJob<K> implements Job {
     /** Starts the tasks that have waited longest. Throws what a task has thrown since the last step. */
     @Override
     public Duration step(Instant now) {
-        Set<K> wanted = Set.copyOf(keys.apply(now));
+        Map<K, ?> wanted = keys.apply(now);
         List<K> failed = turns.keySet().stream().filter(key -> turns.get(key).dueAt().isCompletedExceptionally())
                 .toList();
         List<Turn> failures = failed.stream().map(key -> setDue(key, now.plus(RETRY))).toList();
-        turns.entrySet().removeIf(turn -> !wanted.contains(turn.getKey()) && turn.getValue().dueAt().isDone());
-        wanted.forEach(key -> turns.computeIfAbsent(key,
-                added -> new Turn(newTask.apply(key), CompletableFuture.completedFuture(Instant.MIN))));
-        long running = turns.values().stream().filter(turn -> !turn.dueAt().isDone()).count();
-        turns.keySet().stream().filter(key -> !dueAt(key).isAfter(now))
-                .sorted(Comparator.comparing(this::dueAt)).limit(settings.maxRunning() - running).toList()
-                .forEach(this::start);
+        turns.entrySet().removeIf(turn -> !wanted.containsKey(turn.getKey()) && turn.getValue().dueAt().isDone());
+        wanted.forEach((key, owner) -> turns.computeIfAbsent(key,
+                added -> new Turn(newTask.apply(key), owner, CompletableFuture.completedFuture(Instant.MIN))));
+        startDue(now);
         failures.forEach(turn -> Futures.join(turn.dueAt()));
         return INTERVAL;
     }
 
+    private void startDue(Instant now) {
+        Multiset<Object> running = HashMultiset.create();
+        turns.values().stream().filter(turn -> !turn.dueAt().isDone()).map(Turn::owner).forEach(running::add);
+        List<K> due = turns.keySet().stream().filter(key -> !dueAt(key).isAfter(now))
+                .sorted(Comparator.comparing(this::dueAt)).toList();
+        for (K key : due) {
+            Object owner = turns.get(key).owner();
+            if (running.size() < settings.maxRunning() && 2 * running.count(owner) < settings.maxRunning()) {
+                running.add(owner);
+                start(key);
+            }
+        }
+    }
+
     /** Returns the turn that this replaces. */
     private Turn setDue(K key, Instant at) {
-        return turns.put(key, new Turn(turns.get(key).task(), CompletableFuture.completedFuture(at)));
+        return turns.put(key, turns.get(key).next(CompletableFuture.completedFuture(at)));
     }
 
     private Instant dueAt(K key) {
@@ -100,7 +114,7 @@ final class ParallelJob<K> implements Job {
 
     private void start(K key) {
         Task task = turns.get(key).task();
-        turns.put(key, new Turn(task, CompletableFuture.supplyAsync(() -> run(task), executor)));
+        turns.put(key, turns.get(key).next(CompletableFuture.supplyAsync(() -> run(task), executor)));
     }
 
     private Instant run(Task task) {

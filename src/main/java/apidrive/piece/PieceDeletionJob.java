@@ -3,7 +3,9 @@ package apidrive.piece;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 
@@ -42,7 +44,7 @@ final class PieceDeletionJob implements Job {
         this.tables = tables;
         this.connector = connector;
         this.guards = guards;
-        this.stores = new ParallelJob<>(SETTINGS, tables.deletions()::storesWithDue,
+        this.stores = new ParallelJob<>(SETTINGS, this::storesWithDue,
                 id -> now -> deleteOne(id, now), executor, clock);
     }
 
@@ -70,6 +72,11 @@ final class PieceDeletionJob implements Job {
         hasMore |= tables.deletions().scheduleRetired(now);
         stores.step(now);
         return hasMore ? Duration.ZERO : IDLE;
+    }
+
+    private Map<UUID, String> storesWithDue(Instant now) {
+        Set<UUID> due = Set.copyOf(tables.deletions().storesWithDue(now));
+        return due.isEmpty() ? Map.of() : tables.stores().owners(store -> due.contains(store.id()));
     }
 
     private Duration deleteOne(UUID id, Instant now) {

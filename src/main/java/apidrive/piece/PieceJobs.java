@@ -3,12 +3,13 @@ package apidrive.piece;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 
 import apidrive.common.job.Job;
 import apidrive.directory.store.Store;
+import com.google.common.collect.Maps;
 
 /** Creates the jobs that check stores, and that move, scrub, repair and delete pieces. */
 public record PieceJobs(PieceTables tables, StoreConnector connector, StripeReader reader, StripeWriter writer,
@@ -24,22 +25,24 @@ public record PieceJobs(PieceTables tables, StoreConnector connector, StripeRead
 
     public List<Job> create(PieceMover mover, RepairDelays delays, DeletionGuards guards) {
         return List.of(
-                new ParallelJob<>(CHECK, now -> stores(store -> true),
+                new ParallelJob<>(CHECK, now -> tables.stores().owners(store -> true),
                         id -> new StoreCheck(id, tables.stores(), connector, delays), executor, clock),
-                new ParallelJob<>(MOVE, now -> tables.policies().spaces(),
+                new ParallelJob<>(MOVE, now -> asOwners(tables.policies().spaces()),
                         space -> new SpaceMove(space, tables.policies(), mover), executor, clock),
-                new ParallelJob<>(SCRUB, now -> stores(store -> store.failure().isEmpty()),
+                new ParallelJob<>(SCRUB, now -> tables.stores().owners(store -> store.failure().isEmpty()),
                         id -> new StoreScrub(id, tables, reader, connector), executor, clock),
-                new ParallelJob<>(REPAIR, now -> tables.pieces().spacesToRepair(toEvacuate(delays, now)),
+                new ParallelJob<>(REPAIR, now -> asOwners(tables.pieces().spacesToRepair(toEvacuate(delays, now))),
                         space -> new SpaceRepair(space, tables, reader, writer, delays), executor, clock),
                 new PieceDeletionJob(tables, connector, guards, executor, clock));
     }
 
     private List<UUID> toEvacuate(RepairDelays delays, Instant now) {
-        return stores(store -> delays.needsEvacuation(store, now));
+        return tables.stores().all().stream().filter(store -> delays.needsEvacuation(store, now)).map(Store::id)
+                .toList();
     }
 
-    private List<UUID> stores(Predicate<Store> condition) {
-        return tables.stores().all().stream().filter(condition).map(Store::id).toList();
+    /** Each space is its own owner. */
+    private static Map<Integer, Integer> asOwners(List<Integer> spaces) {
+        return Maps.toMap(spaces, space -> space);
     }
 }

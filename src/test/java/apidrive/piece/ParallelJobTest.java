@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+import com.google.common.collect.Maps;
 import org.junit.jupiter.api.Test;
 
 class ParallelJobTest {
@@ -28,6 +29,15 @@ class ParallelJobTest {
         runFor(job, 3);
 
         assertThat(steps).hasSize(3).containsOnly(steps.get(0));
+    }
+
+    @Test
+    void one_owner_gets_half_of_the_threads() {
+        job(4, "a1", "a2", "a3", "a4", "b1").step(now);
+
+        started.forEach(Runnable::run);
+
+        assertThat(steps).hasSize(3).contains("b1");
     }
 
     @Test
@@ -64,8 +74,10 @@ class ParallelJobTest {
         }
     }
 
+    /** The first letter of a key is its owner. */
     private ParallelJob<String> job(int maxRunning, String... keys) {
-        return new ParallelJob<>(new ParallelJob.Settings("test", "test", maxRunning), at -> List.of(keys),
+        return new ParallelJob<>(new ParallelJob.Settings("test", "test", maxRunning),
+                at -> Maps.toMap(List.of(keys), key -> key.charAt(0)),
                 key -> at -> {
                     if (key.equals("failing")) {
                         throw new IllegalStateException("failed");

@@ -33,6 +33,11 @@ public record Store(StoreAddress address, Optional<Integer> space, String name, 
         return address.id();
     }
 
+    /** The key for fair shares: equal for the stores of one space, and unique for each other store. */
+    public String owner() {
+        return space.map(String::valueOf).orElse(id().toString());
+    }
+
     /** Whether the store is meant to keep pieces. */
     public boolean isUsable() {
         return !isDraining && !isSuspended;

@@ -2,8 +2,11 @@ package apidrive.directory.store;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import apidrive.common.sql.Database;
 
@@ -34,6 +37,11 @@ public final class StoreStates {
 
     public List<Store> all() {
         return database.autocommit(StoreRows::all);
+    }
+
+    /** Returns the ids of the stores that meet a condition, each with its {@link Store#owner}. */
+    public Map<UUID, String> owners(Predicate<Store> condition) {
+        return all().stream().filter(condition).collect(Collectors.toMap(Store::id, Store::owner));
     }
 
     public Optional<Store> find(UUID id) {

@@ -13,12 +13,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.DirectorySignature;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.FairQueue;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.DesktopFrame;
 import apidrive.common.wire.NodeId;
@@ -43,18 +46,26 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
     private static final String PATH = "/api/peer/member-command";
     private static final int ID_BYTES = 16;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);  // more than a member may take for one command
+    /** A member decides how long a command holds a connection between two nodes, and a thread of the receiver. */
+    private static final int MAX_SENT = 24;
+    private static final int MAX_RECEIVED = 64;
 
     private final Desktops members;
     private final DesktopNodes nodes;
     private final PeerClient client;
     private final Supplier<DirectoryIdentity> directory;
+    private final Function<UUID, String> ownerOfStore;
+    private final FairQueue sent = new FairQueue(MAX_SENT, FairQueue.UNLIMITED);
+    private final Bulkhead received = new Bulkhead(MAX_RECEIVED, 0, "too many commands wait for members", TIMEOUT);
 
+    /** The stores with the same {@code ownerOfStore} together get a share of the relayed commands. */
     public DesktopRelay(Desktops members, DesktopNodes nodes, PeerClient client,
-            Supplier<DirectoryIdentity> directory) {
+            Supplier<DirectoryIdentity> directory, Function<UUID, String> ownerOfStore) {
         this.members = members;
         this.nodes = nodes;
         this.client = client;
         this.directory = directory;
+        this.ownerOfStore = ownerOfStore;
     }
 
     @Override
@@ -82,7 +93,7 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
         byte[] message = Arrays.copyOfRange(body, DirectorySignature.BYTES, body.length);
         requireOwnDirectory(DirectorySignature.decode(Arrays.copyOf(body, DirectorySignature.BYTES)), message);
         ByteBuffer id = ByteBuffer.wrap(message);
-        return members.call(new UUID(id.getLong(), id.getLong()), frame(message, ID_BYTES))
+        return received.run(() -> members.call(new UUID(id.getLong(), id.getLong()), frame(message, ID_BYTES)))
                 .map(reply -> ByteBuffer.wrap(reply.bytes())).stream().toList();
     }
 
@@ -99,6 +110,19 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
         if (reachable.isEmpty()) {
             return Optional.empty();
         }
+        FairQueue.Ticket ticket = sent.enterInGroup(ownerOfStore.apply(store));
+        try {
+            long start = System.nanoTime();
+            if (!ticket.awaitWhile(() -> System.nanoTime() - start < TIMEOUT.toNanos())) {
+                throw STORE_UNAVAILABLE.because("too many commands wait for slow desktop members");
+            }
+            return relay(store, command, reachable);
+        } finally {
+            ticket.release();
+        }
+    }
+
+    private Optional<DesktopFrame> relay(UUID store, DesktopFrame command, List<NodeId> reachable) {
         byte[] frame = command.bytes();
         byte[] message = ByteBuffer.allocate(ID_BYTES + frame.length).putLong(store.getMostSignificantBits())
                 .putLong(store.getLeastSignificantBits()).put(frame).array();

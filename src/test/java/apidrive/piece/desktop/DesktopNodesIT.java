@@ -77,7 +77,7 @@ class DesktopNodesIT {
         DirectoryIdentity directory = new DirectoryIdentity(key, 2);
         DesktopRelay relay = new DesktopRelay(new Desktops(id -> Optional.empty(), (id, usage) -> { },
                 Optional::empty),
-                null, null, () -> directory);
+                null, null, () -> directory, store -> "ada");
         byte[] changed = call(directory);
         changed[DirectorySignature.BYTES]++;
 
