@@ -1,15 +1,31 @@
 package apidrive.cluster.transport;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.function.Function;
 
+import apidrive.common.tls.OutgoingTls;
+import apidrive.common.tls.TlsRecordSocket;
 import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SchemePortResolver;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.DefaultHttpClientConnectionOperator;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.io.HttpClientConnectionOperator;
+import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.HttpClientConnection;
+import org.apache.hc.core5.http.io.HttpResponseInformationCallback;
+import org.apache.hc.core5.http.protocol.HttpContext;
 
 /**
  * Builds the clients with which a node calls other servers. No client follows redirects, retries, keeps cookies or
@@ -22,6 +38,36 @@ public final class OutgoingHttp {
     /** With a parser of its own for the headers, a connection applies these only to chunks and trailers. */
     private static final Http1Config TRAILER_LIMITS = Http1Config.copy(HEADER_LIMITS).setMaxHeaderCount(5).build();
 
+    private static final int MAX_TLS_MESSAGES = 64 << 10;  // bytes; a usual server sends two tickets of 300
+    /** The attribute with which a call that has opened a TLS connection passes its socket on. */
+    private static final String NEW_SOCKET = TlsRecordSocket.class.getName();
+
+    /** Builds a pool that connects through a {@link TlsRecordSocket}. */
+    private static final class PoolBuilder extends PoolingHttpClientConnectionManagerBuilder {
+        @Override
+        protected HttpClientConnectionOperator createConnectionOperator(SchemePortResolver ports, DnsResolver names,
+                TlsSocketStrategy tls) {
+            TlsSocketStrategy passingSocket = (socket, host, port, attachment, context) -> {
+                context.setAttribute(NEW_SOCKET, socket);
+                return tls.upgrade(socket, host, port, attachment, context);
+            };
+            return new DefaultHttpClientConnectionOperator(proxy -> new TlsRecordSocket(), ports, names,
+                    scheme -> URIScheme.HTTPS.same(scheme) ? passingSocket : null);
+        }
+    }
+
+    /** Starts the limit of a new socket, because only this step knows its connection. */
+    private static final class LimitingExecutor extends HttpRequestExecutor {
+        @Override
+        public ClassicHttpResponse execute(ClassicHttpRequest request, HttpClientConnection connection,
+                HttpResponseInformationCallback callback, HttpContext context) throws IOException, HttpException {
+            if (context.removeAttribute(NEW_SOCKET) instanceof TlsRecordSocket socket) {
+                socket.startLimit(connection.getEndpointDetails()::getReceivedBytesCount, MAX_TLS_MESSAGES);
+            }
+            return super.execute(request, connection, callback, context);
+        }
+    }
+
     private OutgoingHttp() {
     }
 
@@ -32,7 +78,7 @@ public final class OutgoingHttp {
 
     static HttpClientBuilder client(PoolingHttpClientConnectionManager pool) {
         return HttpClients.custom().disableRedirectHandling().disableAutomaticRetries().disableCookieManagement()
-                .disableContentCompression().setConnectionManager(pool)
+                .disableContentCompression().setConnectionManager(pool).setRequestExecutor(new LimitingExecutor())
                 .addExecInterceptorFirst("forget-hosts", (request, scope, chain) -> {
                     pool.closeExpired();  // otherwise the pool remembers each host that a client has ever named
                     return chain.proceed(request, scope);
@@ -41,7 +87,9 @@ public final class OutgoingHttp {
 
     /** Starts a pool whose answers have at most 64 KiB of headers, and four trailers. It connects to any address. */
     public static PoolingHttpClientConnectionManagerBuilder connections(int max) {
-        return PoolingHttpClientConnectionManagerBuilder.create().setMaxConnTotal(max).setMaxConnPerRoute(max)
+        return new PoolBuilder().setMaxConnTotal(max).setMaxConnPerRoute(max)
+                .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties()
+                        .setSslContext(OutgoingTls.newContext()).buildClassic())
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(TRAILER_LIMITS)
                         .responseParserFactory(ignored -> new BoundedHeadParser(HEADER_LIMITS)).build());
     }

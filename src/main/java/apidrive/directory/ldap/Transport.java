@@ -21,6 +21,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
+import apidrive.common.tls.OutgoingTls;
+
 /** Opens the TCP connection to an LDAP server, and encrypts it. Methods throw {@link LdapFailure}. */
 final class Transport {
     private static final int MAX_ADDRESSES = 3;  // of one name; each can take half of the timeout
@@ -112,7 +114,7 @@ final class Transport {
 
     private static SSLContext context(LdapAddress address) throws GeneralSecurityException, IOException {
         if (address.authorities().isEmpty()) {
-            return SSLContext.getDefault();
+            return OutgoingTls.newContext();
         }
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
@@ -123,7 +125,7 @@ final class Transport {
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
-        return context;
+        return OutgoingTls.limited(context);
     }
 
     /** The JDK throws a bare CertificateException for a wrong name, and a subclass for a wrong chain. */

@@ -26,7 +26,6 @@ import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
@@ -77,7 +76,6 @@ public final class CloudHttp implements AutoCloseable {
         this.client = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
                         .setMaxConnPerRoute(connectionsPerHost)
                         .setDnsResolver(OutgoingHttp.checked(this::resolve))
-                        .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties().buildClassic())
                         .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
                                 .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS).build()))
                 .setUserAgent("apidrive").setDefaultRequestConfig(RequestConfig.custom()

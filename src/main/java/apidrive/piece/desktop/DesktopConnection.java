@@ -58,7 +58,7 @@ final class DesktopConnection {
             send(DesktopFrame.command(DesktopFrame.Type.STAT, ""), stat);
         }
         try {
-            InputStream in = handshake.stream().getInputStream();
+            InputStream in = handshake.in();
             while (!stat.isDone()) {
                 readReply(in);
             }
@@ -145,7 +145,7 @@ final class DesktopConnection {
         synchronized (writeLock) {
             PendingCommands.Pending added = pending.add(command, reply);
             try {
-                command.write(handshake.stream().getOutputStream());
+                command.write(handshake.out());
                 pending.markWritten(added);
             } catch (IOException e) {
                 close(e.getMessage());

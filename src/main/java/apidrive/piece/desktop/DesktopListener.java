@@ -3,7 +3,6 @@ package apidrive.piece.desktop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.common.job.Threads;
+import apidrive.common.tls.TlsRecordSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +27,18 @@ public final class DesktopListener implements AutoCloseable {
     private static final long CHECK_MILLIS = 200;  // the precision of the timeouts
     private static final Duration PAUSE = Duration.ofMillis(1_000);
     private static final long STOP_SECONDS = 10;
+
+    private static final class Port extends ServerSocket {
+        Port() throws IOException {
+        }
+
+        @Override
+        public TlsRecordSocket accept() throws IOException {
+            TlsRecordSocket socket = new TlsRecordSocket();
+            implAccept(socket);
+            return socket;
+        }
+    }
 
     private final Desktops members;
     private final Timeouts timeouts;
@@ -49,7 +61,7 @@ public final class DesktopListener implements AutoCloseable {
 
     /** Opens a port, with or without TLS. */
     public void listen(InetSocketAddress address, Optional<DesktopTls> tls) throws IOException {
-        ServerSocket port = new ServerSocket();
+        Port port = new Port();
         ports.add(port);
         port.bind(address, BACKLOG);
         threads.execute(() -> acceptAll(port, tls));
@@ -78,7 +90,7 @@ public final class DesktopListener implements AutoCloseable {
         }
     }
 
-    private void acceptAll(ServerSocket port, Optional<DesktopTls> tls) {
+    private void acceptAll(Port port, Optional<DesktopTls> tls) {
         while (!port.isClosed()) {
             try {
                 start(port.accept(), tls);
@@ -91,7 +103,7 @@ public final class DesktopListener implements AutoCloseable {
         }
     }
 
-    private void start(Socket tcp, Optional<DesktopTls> tls) {
+    private void start(TlsRecordSocket tcp, Optional<DesktopTls> tls) {
         FutureTask<Void> task = new FutureTask<>(() -> serve(tcp, tls), null);
         handshakes.add(tcp, task);
         try {
@@ -101,20 +113,20 @@ public final class DesktopListener implements AutoCloseable {
         }
     }
 
-    private void serve(Socket tcp, Optional<DesktopTls> tls) {
+    private void serve(TlsRecordSocket tcp, Optional<DesktopTls> tls) {
         try {
             authenticate(tcp, tls).ifPresent(handshake -> members.serve(new DesktopConnection(handshake, timeouts)));
         } catch (IOException | RuntimeException e) {
-            handshakes.noteFailure(tcp.getInetAddress());
             LOG.debug("the handshake of a member failed cause={}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
+            handshakes.noteFailure(tcp.getInetAddress());  // a known member too can connect again and again
             DesktopConnection.abort(tcp);
         }
     }
 
-    private Optional<Handshake> authenticate(Socket tcp, Optional<DesktopTls> tls)
+    private Optional<Handshake> authenticate(TlsRecordSocket tcp, Optional<DesktopTls> tls)
             throws IOException, InterruptedException {
         try {
             if (tls.isPresent() && !handshakes.awaitTls(tcp.getInetAddress(), timeouts.hello())) {

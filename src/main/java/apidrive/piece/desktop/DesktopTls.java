@@ -41,7 +41,7 @@ public final class DesktopTls {
         context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
     }
 
-    /** Returns a server socket on top of an accepted one. The first read performs the TLS handshake. */
+    /** Returns a server socket on top of an accepted one. Its handshake has not begun. */
     SSLSocket wrap(Socket tcp) throws IOException {
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(tcp, null, false);
         SSLParameters parameters = socket.getSSLParameters();

@@ -44,7 +44,7 @@ final class HandshakeLimit {
 
     /**
      * Waits until TLS may begin; returns false after {@code maxWait} or an interrupt. An abort does not stop a key
-     * exchange, so an address whose handshakes fail or are aborted may begin only a few each second.
+     * exchange, so an address whose handshakes or connections fail may begin only a few each second.
      */
     boolean awaitTls(InetAddress address, Duration maxWait) {
         RateLimiter rate = slowedDown.getIfPresent(ClientNetwork.of(address));

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 
 import apidrive.client.Cli;
 import apidrive.common.problem.Problem;
@@ -33,6 +37,8 @@ import apidrive.piece.ByteStore;
 import apidrive.piece.ByteStoreContract;
 import apidrive.testing.Ports;
 import apidrive.testing.TestDesktop;
+import org.apache.hc.client5.http.ssl.TrustAllStrategy;
+import org.apache.hc.core5.ssl.SSLContexts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +103,25 @@ class DesktopStoreIT extends ByteStoreContract {
         assertThat(ServerCertificate.derive(bytes(64), "[::1]").chain()).isEqualTo(certificate.chain());
         assertThat(ServerCertificate.derive(bytes(64), "example.org").key()).isEqualTo(certificate.key());
         assertThat(ServerCertificate.derive(bytes(63), "[::1]").key()).isNotEqualTo(certificate.key());
+    }
+
+    @Test
+    void key_updates_and_renegotiations_end_a_connection() throws Exception {
+        SSLContext tls = SSLContexts.custom().loadTrustMaterial(TrustAllStrategy.INSTANCE).build();
+        for (Map.Entry<String, Integer> repeats : Map.of("TLSv1.3", 200, "TLSv1.2", 1).entrySet()) {
+            try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket("127.0.0.1", PORT)) {
+                socket.setEnabledProtocols(new String[] {repeats.getKey()});
+                socket.startHandshake();
+                socket.setSoTimeout(5_000);  // half of the time for the hello
+
+                assertThatThrownBy(() -> {
+                    for (int i = 0; i < repeats.getValue(); i++) {
+                        socket.startHandshake();
+                    }
+                    new DataInputStream(socket.getInputStream()).readByte();
+                }).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+            }
+        }
     }
 
     @Test
@@ -202,7 +227,8 @@ class DesktopStoreIT extends ByteStoreContract {
         Desktops members = new Desktops(id -> Optional.empty(), (id, usage) -> { }, Optional::empty);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = Wire.connect(port.getLocalPort()); Socket accepted = port.accept()) {
-            Handshake handshake = new Handshake(accepted, accepted, address.id(), true);
+            Handshake handshake =
+                    new Handshake(accepted, accepted.getInputStream(), accepted.getOutputStream(), address.id(), true);
             new Thread(() -> members.serve(new DesktopConnection(handshake, Timeouts.DEFAULT))).start();
             wire.expect(Wire.STAT).send(Wire.STAT_REPLY);
             ByteStore lying = new DesktopStore(command -> members.call(address.id(), command));
