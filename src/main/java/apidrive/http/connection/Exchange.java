@@ -54,6 +54,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final String address;
     private final String credential;
     private final boolean onlyReads;
+    private final boolean isFromProxy;
     private final FilterChain route;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -81,6 +82,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
+        this.isFromProxy = shared.addresses().isProxy(request.getRemoteAddr());
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -169,6 +171,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     synchronized boolean isRunning() {
         return state == State.RUNNING;
+    }
+
+    synchronized boolean isQueuedBehindProxy() {
+        return isFromProxy && state == State.QUEUED;
     }
 
     boolean isSheddable() {

@@ -13,13 +13,15 @@ import apidrive.common.problem.ProblemException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Cancels requests before they exhaust the heap. Only the timer's thread uses it. */
+/** Cancels requests before they exhaust the heap or the connections. Only the timer's thread uses it. */
 final class LoadShedder {
     private static final Logger LOG = LoggerFactory.getLogger(LoadShedder.class);
     /** The memory for all exchanges that wait, except those that a bulkhead limits. */
     static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
     /** A browser or sync app runs up to six. So few do not fill a heap, and cancelling them would not help. */
     private static final int HARMLESS_REQUESTS = 8;
+    /** For each address: twice its connections in ops/nginx, and a quarter of all connections in ops/tomcat. */
+    private static final int MAX_QUEUED_BEHIND_PROXY = 512;
     /** For cancelled routes to end. Until then, the next address would lose its requests without need. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -35,8 +37,19 @@ final class LoadShedder {
     }
 
     void check() {
+        limitRequestsBehindProxy();
         limitWaitingRequests();
         limitRunningRequests();
+    }
+
+    /**
+     * A proxy stops counting a request when its client leaves, but the container does not notice that, and keeps the
+     * connection while the request waits. So the proxy's limit for each address does not protect those connections.
+     */
+    private void limitRequestsBehindProxy() {
+        shared.open().stream().filter(Exchange::isQueuedBehindProxy).collect(Collectors.groupingBy(Exchange::address))
+                .values().stream().flatMap(ofAddress -> ofAddress.stream().skip(MAX_QUEUED_BEHIND_PROXY))
+                .forEach(request -> request.cancel(Workers.busy()));
     }
 
     /** Cancels the requests whose buffers exceed the limit: the slowest of the addresses that use the most. */

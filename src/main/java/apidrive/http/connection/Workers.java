@@ -30,8 +30,8 @@ import com.google.common.primitives.Ints;
  * <p>A share of the threads does not protect the processors, because there are enough threads for slow transfers. So
  * a request also needs a {@link Turn}.
  *
- * <p>Only the memory of waiting requests is limited, not their number. A refused client connects again at once, which
- * costs more than letting it wait.
+ * <p>Only the {@code LoadShedder} limits the waiting requests, and generously. A refused client connects again at
+ * once, which costs more than letting it wait.
  */
 final class Workers {
     /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */

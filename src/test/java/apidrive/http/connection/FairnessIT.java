@@ -243,6 +243,19 @@ class FairnessIT {
     }
 
     @Test
+    void an_address_behind_a_proxy_cannot_queue_requests_on_all_connections() throws Exception {
+        try (Connection lock = lock(LOCK_SPACE)) {
+            flood(800, "192.0.2.8", eve, number -> "MKCOL /dav/eve/queued" + number, "");
+            await().until(this::hasAnyAnswer);
+
+            signInListAndUpload(HOME);
+            lock.rollback();
+        }
+
+        assertThat(statuses()).containsOnly(201, 503).filteredOn(status -> status == 201).hasSizeGreaterThan(512);
+    }
+
+    @Test
     void an_address_that_fills_the_buffers_loses_only_its_own_requests() throws IOException {
         try (Socket slowest = send(HOME, "Accept: */*", "PUT /api/drive/chunk", 1, "")) {
             for (int i = 0; i < 800; i++) {
