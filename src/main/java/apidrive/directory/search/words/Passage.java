@@ -41,11 +41,16 @@ public record Passage(List<Part> parts) {
                 recent.remove(0);
             }
             recent.add(token.get());
+            int earliest = Integer.MAX_VALUE;
             for (int phrase = 0; phrase < phrases.size(); phrase++) {
                 OptionalInt start = phrases.get(phrase).startIn(recent);
                 if (start.isPresent()) {
-                    matches.add(phrase, start.getAsInt(), token.get().end());
+                    matches.add(phrase, start.getAsInt());
+                    earliest = Math.min(earliest, start.getAsInt());
                 }
+            }
+            if (earliest < Integer.MAX_VALUE) {
+                matches.markAndRate(earliest, token.get().end());
             }
         }
         return matches.hasAll() ? Optional.of(cut(text, matches.bestStart, matches.characters)) : Optional.empty();
@@ -90,11 +95,15 @@ public record Passage(List<Part> parts) {
             this.phrases = phrases;
         }
 
-        void add(int phrase, int start, int end) {
-            characters.set(start, end);
+        void add(int phrase, int start) {
             if (lastStartOfPhrase.put(phrase, start) == null) {
                 lastGain = start;
             }
+        }
+
+        /** Reads all phrases, so call it only once for those that end at the same token. */
+        void markAndRate(int start, int end) {
+            characters.set(start, end);
             int count = 0;
             int first = start;
             for (int other : lastStartOfPhrase.values()) {

@@ -21,6 +21,10 @@ record Phrase(List<Token> tokens, boolean isPrefix) {
                 new Phrase(tokens, !isQuoted && tokens.get(tokens.size() - 1).text().length() >= MIN_PREFIX));
     }
 
+    List<String> words() {
+        return tokens.stream().map(Token::text).toList();
+    }
+
     /** If the last tokens of {@code read} are this phrase, returns the index in the text at which it starts. */
     OptionalInt startIn(List<Token> read) {
         int first = read.size() - tokens.size();

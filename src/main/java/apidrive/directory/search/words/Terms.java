@@ -2,8 +2,10 @@ package apidrive.directory.search.words;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,8 +40,10 @@ public final class Terms {
 
     private Terms(List<Term> terms) {
         this.terms = terms;
+        Set<Object> seen = new HashSet<>();  // a word has many spellings, and each phrase is compared with each token
         this.phrases = terms.stream().filter(term -> !term.isPattern())
-                .flatMap(term -> Phrase.of(term.text(), term.isQuoted()).stream()).toList();
+                .flatMap(term -> Phrase.of(term.text(), term.isQuoted()).stream())
+                .filter(phrase -> seen.add(List.of(phrase.isPrefix(), phrase.words()))).toList();
     }
 
     /** Reads a query of 0 to 255 characters. Throws MALFORMED. */

@@ -1,16 +1,19 @@
 package apidrive.directory.search.words;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,6 +47,15 @@ class PassageTest {
     void marks_the_words_of_the_query(String text, String query, String expected) {
         assertThat(passage(text, query)).isEqualTo(Optional.ofNullable(expected));
         assertThat(isProposed(text, query)).isEqualTo(expected != null);
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void many_spellings_of_a_word_take_no_longer_than_one() {
+        String spellings = Stream.of("oOöÖòÒóÓôÔ".split(""))
+                .flatMap(letter -> Stream.of(".,;:!+=#".split("")).map(letter::concat)).collect(joining(" "));
+
+        assertThat(Passage.find("o ".repeat(2_000_000) + "zebra", Terms.parse(spellings + " zebra"))).isPresent();
     }
 
     @Test
