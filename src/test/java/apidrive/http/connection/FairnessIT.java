@@ -246,7 +246,7 @@ class FairnessIT {
     void an_address_behind_a_proxy_cannot_queue_requests_on_all_connections() throws Exception {
         try (Connection lock = lock(LOCK_SPACE)) {
             flood(800, "192.0.2.8", eve, number -> "MKCOL /dav/eve/queued" + number, "");
-            await().until(this::hasAnyAnswer);
+            await().atMost(Duration.ofSeconds(45)).until(this::hasAnyAnswer);  // before the waits for the lock end
 
             signInListAndUpload(HOME);
             lock.rollback();
