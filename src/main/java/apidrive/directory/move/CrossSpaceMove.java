@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.directory.Action;
 import apidrive.directory.Change;
@@ -34,6 +35,9 @@ import apidrive.directory.right.Right;
  * @param isOverwrite whether a file at the new path gets a new version; otherwise the move throws FILE_EXISTS
  */
 public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
+    private record Arrival(Event event, List<UUID> shares) {
+    }
+
     /** Whether a move between these paths needs this class. */
     public static boolean applies(FilePath from, FilePath to) {
         return !from.space().equals(to.space()) && !from.isPublic() && !to.isPublic();
@@ -56,13 +60,15 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         Found folder = target.destinationFolder(to);
         target.requireUnencrypted();
         Optional<Long> existing = EntryRows.find(target.connection(), folder.space(), folder.last(), to.key());
-        Event arrival = existing.isPresent() ? overwrite(target, moved, folder) : add(target, moved, folder);
+        Arrival arrival = existing.isPresent() ? new Arrival(overwrite(target, moved, folder), List.of())
+                : add(target, moved, folder);
         source.leaveInTrash(moved);
         source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
-        target.log(arrival.withDetail(Event.OTHER_SPACE));
+        target.log(arrival.event().withDetail(Event.OTHER_SPACE));
+        MovedShares.lockAccounts(target.connection(), arrival.shares());
     }
 
-    private Event add(Change target, ChangeTarget moved, Found folder) throws SQLException {
+    private Arrival add(Change target, ChangeTarget moved, Found folder) throws SQLException {
         Connection connection = target.connection();
         folder.require(Right.ADD);
         target.requireUnlocked(folder.space(), folder.path());
@@ -71,10 +77,10 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
                 target.caller(), Right.READ);
         MovedTree tree = MovedTree.list(target, moved, since, folder, to.key());
         MovedRows.write(tree);
-        MovedShares.move(tree);
+        List<UUID> shares = MovedShares.move(tree);
         tree.deleteList();
         target.addUsed(Quota.usedBy(connection, folder.space(), tree.entry()));
-        return Event.of(Action.MOVE, EntryPath.of(folder, to.key(), tree.entry()));
+        return new Arrival(Event.of(Action.MOVE, EntryPath.of(folder, to.key(), tree.entry())), shares);
     }
 
     /** The file in the target keeps its id and shares, as after a move within a space. */

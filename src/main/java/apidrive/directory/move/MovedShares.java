@@ -3,12 +3,10 @@ package apidrive.directory.move;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.Change;
-import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.share.Shares;
@@ -23,16 +21,10 @@ import apidrive.directory.share.Shares;
  */
 final class MovedShares {
     private static final int ROWS = 3;  // of one share: right, share and origin
-    /**
-     * A reset locks its account. Otherwise it could look for an origin while the move replaces it, and find neither
-     * the old row nor the new one.
-     */
-    private static final String LOCK_ACCOUNTS = MovedTree.WITH_MOVED + """
+    private static final String LOCK_ACCOUNTS = """
             SELECT FROM directory.account WHERE account = ANY (ARRAY(
-                   SELECT DISTINCT account FROM moved,
-                          LATERAL (SELECT id FROM directory.share
-                                    WHERE space = source AND entry = old OFFSET 0) AS shared,
-                          LATERAL (SELECT account FROM directory.origin WHERE target = shared.id OFFSET 0) AS found))
+                   SELECT DISTINCT account FROM unnest(?::uuid[]) AS moved (id),
+                          LATERAL (SELECT account FROM directory.origin WHERE target = moved.id OFFSET 0) AS found))
              ORDER BY account FOR NO KEY UPDATE""";
     /** Waits for downloads that are being counted. Skips suspended shares, open buckets, and the target's owner. */
     private static final String COPY = MovedTree.WITH_MOVED + """
@@ -65,26 +57,36 @@ final class MovedShares {
     private MovedShares() {
     }
 
-    /** Call it after the entries are written. Throws QUOTA_EXCEEDED if a recipient would have too many shares. */
-    static void move(MovedTree tree) throws SQLException {
+    /**
+     * Call it after the entries are written. Returns the ids of the moved shares, for {@link #lockAccounts}.
+     * Throws QUOTA_EXCEEDED if a recipient would have too many shares.
+     */
+    static List<UUID> move(MovedTree tree) throws SQLException {
         Change target = tree.target();
         Connection connection = target.connection();
         Caller mover = target.caller();
         int space = tree.folder().space();
         String owner = Shares.owner(connection, tree.folder().path());
+        List<UUID> ids = List.of();
         if (Shares.mayShare(connection, owner, mover)) {
-            Sql.run(connection, LOCK_ACCOUNTS, tree.values());
             List<Copied> copied = Sql.rows(connection, COPY, row -> new Copied(row.getObject(1, UUID.class),
                     row.getString(2)), tree.values(owner, mover.account().orElse(null)));
             Shares.requireFewEnough(connection, space, copied.stream().map(Copied::subject).distinct().toList());
-            for (Copied share : copied) {
-                Origins.record(connection, new Origins.Target(OriginKind.SHARE, share.id(), Optional.of(space)),
-                        mover.actor());
-            }
-            int kept = Origins.copyOfShares(connection, tree.source(), space,
-                    copied.stream().map(Copied::id).toList());
+            ids = copied.stream().map(Copied::id).toList();
+            Origins.recordNewShares(connection, space, ids, mover.actor());
+            int kept = Origins.copyOfShares(connection, tree.source(), space, ids);
             target.rows().add(ROWS * copied.size() + kept);
         }
         Sql.run(connection, DELETE, tree.values());
+        return ids;
+    }
+
+    /**
+     * Locks the accounts that have set these shares up. Otherwise a reset could find neither the old origin nor the
+     * new one. A reset that already waits for the old row now deadlocks with the move, so one is rolled back. Call it
+     * last, because these people cannot sign in until the commit.
+     */
+    static void lockAccounts(Connection connection, List<UUID> shares) throws SQLException {
+        Sql.run(connection, LOCK_ACCOUNTS, Sql.array(connection, "uuid", shares, id -> id));
     }
 }

@@ -73,6 +73,12 @@ public final class Origins {
                  WHERE session.id = ?::uuid) AS used
             RETURNING NOT EXISTS (SELECT FROM directory.account AS me WHERE me.account = ?::uuid AND NOT %s)"""
             .formatted(MANAGES);
+    private static final String REPEAT_FOR_SHARES = """
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
+                                          credential_kind, credential_name)
+            SELECT kind, unnest(?::uuid[]), space, account, actor, client, needs_review, credential, credential_kind,
+                   credential_name
+              FROM directory.origin WHERE target = ? AND kind = 'share' AND space = ?""";
     private static final String COPY_OF_SHARES = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name, created_at, first_space)
@@ -157,6 +163,16 @@ public final class Origins {
             Sql.run(connection, SET_HOLDER, personBehind(connection, actor).orElse(null), target.id());
         }
         return account;
+    }
+
+    /** Like {@link #record} for any number of shares that have no origin in this space, in a few statements. */
+    public static void recordNewShares(Connection connection, int space, List<UUID> shares, Audit.Actor actor)
+            throws SQLException {
+        if (!shares.isEmpty()) {
+            record(connection, new Target(OriginKind.SHARE, shares.get(0), Optional.of(space)), actor);
+            Sql.run(connection, REPEAT_FOR_SHARES,
+                    Sql.array(connection, "uuid", shares.subList(1, shares.size()), id -> id), shares.get(0), space);
+        }
     }
 
     /**

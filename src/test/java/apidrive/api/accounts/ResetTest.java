@@ -124,6 +124,21 @@ class ResetTest {
     }
 
     @Test
+    void the_reset_of_a_mover_suspends_all_links_that_came_along() {
+        TestClient colleague = invite(admin, "linker");
+        TestClient thief = invite(admin, "taker");
+        String team = group("taken-team", "linker", "taker");
+        colleague.write(FILES + team + "/folder/file", "secret");
+        List<String> links = Stream.generate(() -> createLink(colleague, team + "/folder/")).limit(3).toList();
+        thief.post(FILES + team + "/folder/?move=folder/&space=taker").is(200);
+        links.forEach(link -> stranger.get(link + "/file").is(200));
+
+        reset("taker");
+
+        links.forEach(link -> stranger.get(link + "/file").is(404));
+    }
+
+    @Test
     void a_link_that_a_colleague_has_moved_to_another_space_is_suspended_by_either_reset() {
         TestClient victim = invite(admin, "moved-victim");
         TestClient mover = invite(admin, "mover");

@@ -13,6 +13,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
@@ -21,6 +22,7 @@ import apidrive.directory.RowsOnly;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;
+import apidrive.testing.TestThreads;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,13 +78,29 @@ class CrossSpaceMoveTest extends RowsOnly {
     }
 
     @Test
+    void a_move_locks_the_creators_of_shares_last_and_a_reset_before_that_still_ends_them() {
+        shareWithStolenToken();
+        AtomicReference<CompletableFuture<Void>> move = new AtomicReference<>();
+
+        runner.run(connection -> {
+            Sql.run(connection, "SELECT FROM directory.account WHERE name = 'ada' FOR NO KEY UPDATE");
+            if (move.get() == null) {  // either side may lose the deadlock, and run again
+                move.set(CompletableFuture.runAsync(() -> move(ADMINISTRATOR, "ada/f/", "bob/f/"),
+                        task -> Threads.start("move", task)));
+                await().until(() -> !TestThreads.in("MovedShares.lockAccounts").isEmpty());
+                assertThat(database.texts("SELECT id::text FROM directory.share FOR UPDATE SKIP LOCKED")).isEmpty();
+            }
+            Suspension.ofAccount(connection, ada.account().orElseThrow(), false);
+        });
+        move.get().join();
+
+        assertThat(database.texts("SELECT may_read::text FROM directory.share NATURAL JOIN directory.right"))
+                .doesNotContain("true");
+    }
+
+    @Test
     void a_reset_during_the_move_suspends_the_share_in_its_new_space() {
-        put(ada, "ada/f/a", 1);
-        share(ada, "ada/f/", person("cleo"));
-        database.execute("""
-                INSERT INTO directory.origin (kind, target, space, account, actor, credential_kind, credential_name,
-                                              client, needs_review)
-                SELECT 'share', id, space, creator, 'ada', 'token', 'stolen', '::1', false FROM directory.share""");
+        shareWithStolenToken();
         CompletableFuture<Void> moved = new CompletableFuture<>();
         CompletableFuture<Void> reset = moved.thenRunAsync(() -> runner.run(connection -> {
             Sql.run(connection, "SELECT FROM directory.account WHERE name = 'ada' FOR NO KEY UPDATE");
@@ -218,5 +236,14 @@ class CrossSpaceMoveTest extends RowsOnly {
 
     private List<Long> ids(String... paths) {
         return Stream.of(paths).map(path -> id(ADMINISTRATOR, path)).toList();
+    }
+
+    private void shareWithStolenToken() {
+        put(ada, "ada/f/a", 1);
+        share(ada, "ada/f/", person("cleo"));
+        database.execute("""
+                INSERT INTO directory.origin (kind, target, space, account, actor, credential_kind, credential_name,
+                                              client, needs_review)
+                SELECT 'share', id, space, creator, 'ada', 'token', 'stolen', '::1', false FROM directory.share""");
     }
 }
