@@ -125,9 +125,9 @@ class ResetTest {
 
     @Test
     void the_reset_of_a_mover_suspends_all_links_that_came_along() {
-        TestClient colleague = invite(admin, "linker");
+        TestClient colleague = invite(admin, "taken-from");
         TestClient thief = invite(admin, "taker");
-        String team = group("taken-team", "linker", "taker");
+        String team = group("taken-team", "taken-from", "taker");
         colleague.write(FILES + team + "/folder/file", "secret");
         List<String> links = Stream.generate(() -> createLink(colleague, team + "/folder/")).limit(3).toList();
         thief.post(FILES + team + "/folder/?move=folder/&space=taker").is(200);
