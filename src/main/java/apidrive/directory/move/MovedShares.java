@@ -71,11 +71,11 @@ final class MovedShares {
         if (Shares.mayShare(connection, owner, mover)) {
             List<Copied> copied = Sql.rows(connection, COPY, row -> new Copied(row.getObject(1, UUID.class),
                     row.getString(2)), tree.values(owner, mover.account().orElse(null)));
+            target.rows().add(ROWS * copied.size());  // first, so that those of a refused move count as written
             Shares.requireFewEnough(connection, space, copied.stream().map(Copied::subject).distinct().toList());
             ids = copied.stream().map(Copied::id).toList();
             Origins.recordNewShares(connection, space, ids, mover.actor());
-            int kept = Origins.copyOfShares(connection, tree.source(), space, ids);
-            target.rows().add(ROWS * copied.size() + kept);
+            target.rows().add(Origins.copyOfShares(connection, tree.source(), space, ids));
         }
         Sql.run(connection, DELETE, tree.values());
         return ids;
