@@ -258,7 +258,7 @@ public final class Accounts {
             Suspension.ofLostRights(connection, account.id(), actor);
         }
         if (isDisabled) {
-            Sessions.signOutAll(connection, account.id());
+            Sessions.signOutAll(connection, account.id(), Optional.empty());
             Shares.deleteAnonymous(connection, account.id());
         }
     }

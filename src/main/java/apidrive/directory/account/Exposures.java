@@ -76,8 +76,6 @@ public final class Exposures {
              WHERE sponsor = ? AND NOT is_administrator AND credential.account = exposure.account
                AND credential.created_at >= since AND administers AND kind <> 'password'""";
     private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
-    private static final String END_SESSIONS =
-            "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String END_CREDENTIALS = """
             DELETE FROM directory.credential WHERE account = ? AND created_at >= ? AND id IS DISTINCT FROM
                    COALESCE(?::uuid, (SELECT credential FROM directory.session WHERE id = ?::uuid))""";
@@ -160,7 +158,7 @@ public final class Exposures {
             UUID account = Accounts.lockForRevocation(connection, exposed.name()).id();
             Audit.recordSuccess(connection, actor, "end-exposed-access", exposed.name());
             Sql.run(connection, SET_RESET, account);
-            Sql.run(connection, END_SESSIONS, account, session);
+            Sessions.signOutAll(connection, account, actor.session());
             Sql.run(connection, END_CREDENTIALS, account, exposed.since(), actor.credential().orElse(null), session);
             Revocation.endUploads(connection, account);
             Suspension.ofAccount(connection, account, false);

@@ -35,10 +35,14 @@ public final class Sessions {
     private static final int MAX_PER_ACCOUNT = 1_000;
 
     /** A reset locks the account before its sessions, and must not lose a deadlock. */
-    private static final String LOCK_ACCOUNT = """
+    private static final String LOCK_ACCOUNT =
+            "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
+    /** Instead of the account, which the slow changes of other people can lock, such as a manager's reset. */
+    private static final String LOCK_PASSWORD =
+            "SELECT FROM directory.credential WHERE account = ?::uuid AND kind = 'password' FOR NO KEY UPDATE";
+    private static final String NEEDS_PROVIDER = """
             SELECT is_paused OR EXISTS (SELECT FROM directory.provider WHERE is_only_way_in AND NOT is_suspended)
-                       AS needs_provider
-              FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE""";
+              FROM directory.account WHERE account = ?::uuid""";
     private static final String SET_PROVIDER = "UPDATE directory.session SET provider = ? WHERE id = ?";
     /** Inserts nothing if the credential has been deleted since it was checked. */
     private static final String INSERT = """
@@ -84,7 +88,8 @@ public final class Sessions {
             SELECT origin.account FROM directory.credential LEFT JOIN directory.origin ON token = id
              WHERE id = ? AND NOT is_suspended FOR NO KEY UPDATE OF credential""";
     private static final String SET_CREATOR = "UPDATE directory.session SET creator = ?::uuid WHERE id = ?";
-    private static final String DELETE_ALL = "DELETE FROM directory.session WHERE account = ?";
+    private static final String DELETE_ALL =
+            "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String DELETE_ENDED = """
             DELETE FROM directory.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
 
@@ -171,7 +176,8 @@ public final class Sessions {
      */
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
-        if (Sql.first(connection, LOCK_ACCOUNT, row -> row.getBoolean(1), account).orElse(false)) {
+        Sql.run(connection, credential == null ? LOCK_ACCOUNT : LOCK_PASSWORD, account);
+        if (Sql.first(connection, NEEDS_PROVIDER, row -> row.getBoolean(1), account).orElse(false)) {
             throw FORBIDDEN.because("sign in with single sign-on; this drive accepts no other way for your account");
         }
         return insert(connection, name, account, credential, device);
@@ -188,7 +194,7 @@ public final class Sessions {
         return opened;
     }
 
-    /** Ends sessions of a locked account until it can have one more. */
+    /** Ends sessions of an account until it can have one more. */
     static void makeRoom(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
     }
@@ -282,8 +288,10 @@ public final class Sessions {
         });
     }
 
-    static void signOutAll(Connection connection, UUID account) throws SQLException {
-        Sql.run(connection, DELETE_ALL, account);
+    /** Ends the sessions of a locked account, except {@code spared}. Sign-ins wait until the transaction ends. */
+    public static void signOutAll(Connection connection, UUID account, Optional<UUID> spared) throws SQLException {
+        Sql.run(connection, LOCK_PASSWORD, account);
+        Sql.run(connection, DELETE_ALL, account, spared.orElse(null));
     }
 
     void deleteExpired() {

@@ -19,6 +19,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Sessions;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
@@ -41,8 +42,6 @@ public final class SecondFactors {
                 ON CONFLICT (account) DO UPDATE SET secret = excluded.secret, failures = 0, locked_until = NULL
              WHERE old.confirmed_at IS NULL""";
     private static final String DELETE = "DELETE FROM directory.second_factor WHERE account = ?";
-    private static final String END_SESSIONS =
-            "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String REMOVE = "remove-second-factor";  // in the audit log
 
     /** A factor that is in force, and the number of its unused recovery codes. */
@@ -99,7 +98,7 @@ public final class SecondFactors {
     public List<String> confirm(Audit.Actor owner, String code) {
         return withCode(owner, code, false, (connection, factor) -> {
             Audit.recordSuccess(connection, owner, "add-second-factor", owner.name());
-            Sql.run(connection, END_SESSIONS, factor.account(), owner.session().orElseThrow());
+            Sessions.signOutAll(connection, factor.account(), owner.session());
             return factor.confirm(connection);
         });
     }
@@ -129,7 +128,7 @@ public final class SecondFactors {
             }
             Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), administrator);
             Audit.recordSuccess(connection, administrator, REMOVE, account.name());
-            Sql.run(connection, END_SESSIONS, account.id(), null);
+            Sessions.signOutAll(connection, account.id(), Optional.empty());
         });
     }
 
@@ -139,7 +138,7 @@ public final class SecondFactors {
                 .orElseThrow(SecondFactors::missingCode), true, (connection, factor) -> true);
     }
 
-    /** Throws SECOND_FACTOR if the account has a factor. The transaction must have locked the account. */
+    /** Throws SECOND_FACTOR if the account has a factor. Lock the account or its password first. */
     public static void requireNone(Connection connection, UUID account) throws SQLException {
         if (Sql.first(connection, SELECT, row -> true, account).isPresent()) {
             throw missingCode();

@@ -27,6 +27,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.share.Share;
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +92,17 @@ class GroupsTest {
         }
 
         manager.browser().delete(member(editor)).is(204);
+    }
+
+    @Test
+    void a_member_whose_account_a_slow_change_has_locked_signs_in_with_a_password() throws SQLException {
+        try (Connection slowChange = node.directory().superuser().getConnection()) {
+            slowChange.setAutoCommit(false);
+            Sql.run(slowChange, "SELECT FROM directory.account WHERE name = ? FOR NO KEY UPDATE", editor.name());
+
+            assertThat(CompletableFuture.supplyAsync(() -> TestAccounts.jwt(editor.browser())))
+                    .succeedsWithin(Duration.ofSeconds(30));
+        }
     }
 
     @Test

@@ -42,6 +42,8 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.origin.Reviews;
@@ -121,6 +123,24 @@ class ResetTest {
 
         assertThat(thief.status("GET", FILES + "flooded/d/file")).isEqualTo(401);
         assertThat(mallory.status("GET", FILES + "flooded/d/file")).isEqualTo(404);
+    }
+
+    @Test
+    void a_sign_in_waits_while_its_account_is_being_disabled_and_then_fails() throws SQLException {
+        invite(admin, "disabled-meanwhile");
+        try (Connection change = node.directory().superuser().getConnection()) {
+            change.setAutoCommit(false);
+            Accounts.setDisabled(change, "disabled-meanwhile", true, new Audit.Actor("operator", null));
+            CompletableFuture<Integer> signIn = CompletableFuture.supplyAsync(() -> stranger
+                    .json("POST", "/api/drive/jwt", "Name", "disabled-meanwhile", "Password", PASSWORD).status());
+            await().until(() -> signIn.isDone() || node.directory().number("""
+                    SELECT count(*) FROM pg_stat_activity
+                     WHERE datname = current_database() AND wait_event_type = 'Lock' AND query ~ 'password'""") > 0);
+
+            change.commit();
+
+            assertThat(signIn.join()).isEqualTo(401);
+        }
     }
 
     @Test
