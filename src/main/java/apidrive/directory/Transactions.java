@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
@@ -92,32 +93,43 @@ public final class Transactions {
 
     /** A change that loses the race for a name again and again makes its last attempt with the exclusive lock. */
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
-        String owner = caller.owner().id();
         AtomicInteger attempts = new AtomicInteger();
         return inTransaction((connection, charges) -> {
-            writeBudget.requireShortWait(owner);
-            boolean isExclusive = attempts.get() >= Database.ATTEMPTS - 1 || action.isExclusive(path);
-            SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
-            attempts.incrementAndGet();
-            ChangeTime time = ChangeTime.start(clock, restoreWindow);
-            Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
-                    : begin(connection, isExclusive, early, time);
-            T result;
+            writeBudget.requireShortWait(caller.owner().id());
+            boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
-                result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
-            } finally {
-                writeBudget.add(owner, change.rows().writtenBytes());
-                if (path.isPublic() && isExclusive && !caller.isAdministrator()) {
-                    writeBudget.addLockTime(owner, Duration.between(time.now(), clock.instant()));
+                SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
+                ChangeTime time = ChangeTime.start(clock, restoreWindow);
+                Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
+                        : begin(connection, isExclusive, early, time);
+                T result = runAndCheck(change, action, path, work);
+                charge(charges, change, path, action);
+                return result;
+            } catch (SQLException e) {
+                if (SqlFailure.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                    attempts.decrementAndGet();  // it has lost no race
                 }
+                throw e;
             }
-            change.require(action);
-            if (path.isPublic()) {
-                ownerCheck.on(change, action);
-            }
-            charge(charges, change, path, action);
-            return result;
         });
+    }
+
+    private <T> T runAndCheck(Change change, Action action, FilePath path, Change.Work<T> work) throws SQLException {
+        String owner = change.caller().owner().id();
+        T result;
+        try {
+            result = TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> work.on(change));
+        } finally {
+            writeBudget.add(owner, change.rows().writtenBytes());
+            if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
+                writeBudget.addLockTime(owner, Duration.between(change.now(), clock.instant()));
+            }
+        }
+        change.require(action);
+        if (path.isPublic()) {
+            ownerCheck.on(change, action);
+        }
+        return result;
     }
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
