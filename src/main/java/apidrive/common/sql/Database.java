@@ -101,6 +101,21 @@ public final class Database {
         return new Database(connections, next, beforeCommit, listener);
     }
 
+    /** Returns this database for work that must pass {@code outer} first, and then its present limit. */
+    public Database behind(Limit outer) {
+        return withLimit(new Limit() {
+            @Override
+            public <T> T run(Supplier<T> work) {
+                return outer.run(() -> limit.run(work));
+            }
+
+            @Override
+            public <T> T runRepeatable(Function<Optional<Duration>, T> work) {
+                return outer.run(() -> limit.runRepeatable(work));
+            }
+        });
+    }
+
     /** Returns this database for work that may hold its connection for seconds, for which a limit may be stricter. */
     public Database forLongWork() {
         return withLimit(limit.forLongWork());
@@ -176,18 +191,23 @@ public final class Database {
 
     /** Runs one query in its own transaction; returns all rows. */
     public <T> List<T> rows(String sql, Sql.Reader<T> reader, Object... values) {
-        return autocommit(connection -> Sql.rows(connection, sql, reader, values));
+        return statement(sql, connection -> Sql.rows(connection, sql, reader, values));
     }
 
     /** Runs one query in its own transaction; returns the first row, or empty if there is none. */
     public <T> Optional<T> first(String sql, Sql.Reader<T> reader, Object... values) {
-        return autocommit(connection -> Sql.first(connection, sql, reader, values));
+        return statement(sql, connection -> Sql.first(connection, sql, reader, values));
     }
 
     /** Runs one statement in its own transaction; returns how many rows it changed. */
     public int update(String sql, Object... values) {
-        Work<Integer> statement = connection -> Sql.run(connection, sql, values);
-        return limit.runRepeatable(lockTimeout -> autocommit(lockTimeout, statement));
+        return statement(sql, connection -> Sql.run(connection, sql, values));
+    }
+
+    /** One statement can always be repeated. But a plain SELECT waits for no writer, so it needs no lock timeout. */
+    private <T> T statement(String sql, Work<T> work) {
+        return sql.startsWith("SELECT") ? autocommit(work)
+                : limit.runRepeatable(lockTimeout -> autocommit(lockTimeout, work));
     }
 
     private Connection connect() {

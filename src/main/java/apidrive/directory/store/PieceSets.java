@@ -179,7 +179,7 @@ public final class PieceSets {
 
     /** Keeps other writers from taking over an unfinished set. Adding a stripe does that too. */
     public void extendClaim(PieceSet set, Instant now) {
-        database.autocommit(connection -> extendClaim(connection, set, now));
+        database.inTransaction(connection -> extendClaim(connection, set, now));
     }
 
     /** Records why writing failed. A writer may claim the set again at {@code retryAt}. */

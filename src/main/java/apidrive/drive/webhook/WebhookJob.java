@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class WebhookJob implements Job, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);  // that of the fold
-    private static final int MAX_CONNECTIONS = 2;  // to the directory; the others are for clients
+    private static final int MAX_CONNECTIONS = 2;  // to the directory; the rest of the share is for other jobs
 
     private final Deliveries deliveries;
     private final Deliveries.Sender sender;
@@ -35,7 +35,7 @@ public final class WebhookJob implements Job, AutoCloseable {
     /** {@code database} must refuse to commit once another node runs this job. */
     public WebhookJob(Database database, Deliveries.Sender sender, InstantSource clock) {
         Bulkhead connections = new Bulkhead(MAX_CONNECTIONS, "too many webhooks wait for the directory");
-        this.deliveries = new Deliveries(database.withLimit(connections::run), clock);
+        this.deliveries = new Deliveries(database.behind(connections::run), clock);
         this.sender = sender;
     }
 

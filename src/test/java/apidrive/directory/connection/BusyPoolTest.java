@@ -15,10 +15,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.FixedClient;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectCommitter;
@@ -88,6 +90,18 @@ class BusyPoolTest {
         end.complete(null);
         writers.forEach(CompletableFuture::join);
         assertThat(database.number("SELECT count FROM public.counter WHERE id = 1")).isEqualTo(writers.size());
+    }
+
+    @Test
+    void a_job_with_a_further_limit_does_not_wait_for_a_lock_on_the_last_connection() {
+        lockOnOtherNode(1, end);
+        Stream.of("b", "c").forEach(address -> increment(address, 1, true));
+        awaitWaiters(2);
+        Database job = directory.database().forLongWork().behind(new Bulkhead(2, "busy")::run);
+        String write = "UPDATE public.counter SET count = 0 RETURNING id";
+
+        assertThat(CompletableFuture.runAsync(() -> job.first(write, row -> true), threads))
+                .failsWithin(MAX_WAIT).withThrowableThat().withCauseInstanceOf(SqlFailure.class);
     }
 
     @Test
