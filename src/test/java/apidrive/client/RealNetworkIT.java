@@ -91,8 +91,10 @@ class RealNetworkIT {
             assertThat(urls.subList(0, 2)).allMatch(url -> nodeOf(url).database().number(copies) == 1);
             soon().pollDelay(Duration.ZERO).until(() -> nodeOf(urls.get(2)).database().number(copies) == 1);
         }
-        soon().untilAsserted(() -> assertThat(nodes.stream().mapToLong(node -> node.database().number(COUNT)).sum())
-                .isEqualTo(3 * CHUNKS));
+        // A write that takes two seconds also goes to a fallback node, which hands its copy off within five minutes.
+        soon().atMost(Duration.ofMinutes(7))
+                .until(() -> nodes.stream().mapToLong(node -> node.database().number(COUNT)).sum(),
+                        copies -> copies == 3 * CHUNKS);
     }
 
     @Test
