@@ -375,9 +375,7 @@ class DirectoryTest {
     }
 
     private void awaitBlockedStatement() {
-        Awaitility.await().until(() -> database.number("""
-                SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
-                WHERE datname = current_database() AND NOT granted""") > 0);
+        Awaitility.await().until(() -> database.lockWaiters() > 0);
     }
 
     private static String path(Random random) {

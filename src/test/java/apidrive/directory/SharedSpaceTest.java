@@ -183,9 +183,7 @@ class SharedSpaceTest {
                 changes[i] = CompletableFuture.runAsync(() -> directory.run(action, path("a/"),
                         action == Action.WRITE ? BOB : EVE, change -> order.add(action)),
                         task -> Threads.start("change", task));
-                await().until(() -> database.number("""
-                        SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
-                         WHERE datname = current_database() AND NOT granted""") == waiting);
+                await().until(() -> database.lockWaiters() == waiting);
             }
             lock.rollback();
         }

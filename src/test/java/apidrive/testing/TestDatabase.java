@@ -1,5 +1,7 @@
 package apidrive.testing;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,14 +16,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 import apidrive.chunk.Lease;
 import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
@@ -223,6 +228,29 @@ public final class TestDatabase implements AutoCloseable {
 
     public void allowConnections() {
         executeOutside("ALTER DATABASE " + name + " ALLOW_CONNECTIONS true");
+    }
+
+    /** Returns how many connections to this database wait for a lock. */
+    public long lockWaiters() {
+        return lockWaiters(Duration.ZERO);
+    }
+
+    /** Returns how many connections to this database have waited for a lock for at least this long. */
+    public long lockWaiters(Duration minWait) {
+        return number("""
+                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                 WHERE datname = current_database() AND waitstart <= clock_timestamp() - ?::interval""",
+                minWait.toString());
+    }
+
+    /**
+     * Starts work on a new thread. Returns when {@code waiters} connections have waited for a lock for so long that
+     * PostgreSQL has checked them for a deadlock. The next one to close a cycle is then the loser.
+     */
+    public <T> CompletableFuture<T> startWaiting(int waiters, Supplier<T> work) {
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(work, task -> Threads.start("waiter", task));
+        await().until(() -> lockWaiters(Duration.ofMillis(1_200)) >= waiters);
+        return result;
     }
 
     /** The first column of the first row, as superuser. */

@@ -37,7 +37,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
-import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
@@ -971,12 +970,7 @@ class ResetTest {
 
     /** Starts a request, and returns when {@code waiting} transactions have waited beyond deadlock_timeout. */
     private static <T> CompletableFuture<T> startWaiting(int waiting, Supplier<T> request) {
-        CompletableFuture<T> answer = CompletableFuture.supplyAsync(request, task -> Threads.start("request", task));
-        await().until(() -> node.database().number("""
-                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
-                 WHERE datname = current_database() AND NOT granted
-                   AND waitstart < now() - interval '1.2 s'""") >= waiting);
-        return answer;
+        return node.database().startWaiting(waiting, request);
     }
 
     /** Sends the head of a request, and waits until the node has authenticated it and asks for the body. */

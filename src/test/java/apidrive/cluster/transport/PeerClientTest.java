@@ -15,7 +15,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,9 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.KeyRing;
@@ -37,6 +34,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
 import apidrive.testing.LogRecorder;
 import apidrive.testing.Ports;
+import apidrive.testing.TestTls;
 import com.google.common.collect.Lists;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
@@ -286,7 +284,7 @@ class PeerClientTest {
 
     @Test
     void tls_verifies_the_name_of_the_url_not_the_address() throws Exception {
-        SSLContext tls = selfSigned();
+        SSLContext tls = TestTls.selfSigned("node.example");
         PeerAddress everywhere = new PeerAddress(true, host -> new InetAddress[] {InetAddress.getLoopbackAddress()});
         URI server = server(tls.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress()),
                 (request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
@@ -435,26 +433,5 @@ class PeerClientTest {
 
     private interface ThrowingRunnable {
         void run() throws Exception;
-    }
-
-    /** Returns a context that presents and trusts a certificate for node.example, made by the JDK's keytool. */
-    private static SSLContext selfSigned() throws Exception {
-        java.nio.file.Path file = java.nio.file.Files.createTempDirectory("tls").resolve("store.p12");
-        Process keytool =
-                new ProcessBuilder(java.nio.file.Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-alias", "node", "-keyalg", "EC", "-dname", "CN=node.example", "-ext",
-                "SAN=dns:node.example", "-storetype", "PKCS12", "-storepass", "changeit", "-keystore", file.toString(),
-                "-validity", "2")
-                .redirectErrorStream(true).start();
-        keytool.getInputStream().readAllBytes();
-        assertThat(keytool.waitFor()).isZero();
-        KeyStore store = KeyStore.getInstance(file.toFile(), "changeit".toCharArray());
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, "changeit".toCharArray());
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
     }
 }

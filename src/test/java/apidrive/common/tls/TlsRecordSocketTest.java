@@ -9,15 +9,12 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.concurrent.CompletableFuture;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 import apidrive.cluster.transport.OutgoingHttp;
+import apidrive.testing.TestTls;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
@@ -40,7 +37,7 @@ class TlsRecordSocketTest {
     }
 
     private static long download(int partBytes, int partsPerKey) throws Exception {
-        SSLContext tls = OutgoingTls.limited(selfSigned());
+        SSLContext tls = OutgoingTls.limited(TestTls.selfSigned("127.0.0.1"));
         try (ServerSocket server = tls.getServerSocketFactory()
                         .createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 CloseableHttpClient client = OutgoingHttp.client(OutgoingHttp.connections(1)
@@ -65,19 +62,5 @@ class TlsRecordSocketTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static SSLContext selfSigned() throws Exception {
-        ServerCertificate certificate = ServerCertificate.derive(new byte[64], "127.0.0.1");
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry("own", certificate.key(), new char[0], certificate.chain().toArray(Certificate[]::new));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, new char[0]);
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
     }
 }

@@ -157,10 +157,7 @@ class BusyPoolTest {
     }
 
     private void awaitWaiters(int count) {
-        await().until(() -> database.number("""
-                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
-                 WHERE datname = current_database() AND NOT granted
-                   AND waitstart < clock_timestamp() - interval '200 ms'""") >= count);
+        await().until(() -> database.lockWaiters(Duration.ofMillis(200)) >= count);
     }
 
     private boolean isPoolEmpty() {

@@ -193,8 +193,7 @@ class DumpTest {
             migration.setAutoCommit(false);
             Sql.run(migration, "ALTER TABLE directory.account ADD luck float DEFAULT random()");
             CompletableFuture<Void> written = CompletableFuture.runAsync(() -> write(database));
-            await().until(() -> database.number("SELECT count(*) FROM pg_stat_activity "
-                    + "WHERE datname = current_database() AND wait_event_type = 'Lock'") > 0);
+            await().until(() -> database.lockWaiters() > 0);
             migration.commit();
             written.join();
         }

@@ -312,8 +312,7 @@ class HistoryTest {
             Trash.add(change, path("own/a"), NONE);
             CompletableFuture<Void> waiting =
                     CompletableFuture.runAsync(() -> directory.deleteVersion(path("own/a"), 1, ada, NONE));
-            await().until(() -> database.number("SELECT count(*) FROM pg_stat_activity "
-                    + "WHERE datname = current_database() AND wait_event_type = 'Lock'") > 0);
+            await().until(() -> database.lockWaiters() > 0);
             return waiting;
         });
 

@@ -110,9 +110,7 @@ class CrossSpaceMoveTest extends RowsOnly {
         directory.transfer(path("ada/f/"), path("bob/f/"), ADMINISTRATOR, (source, target) -> {
             new CrossSpaceMove(path("ada/f/"), path("bob/f/"), NONE, false).run(source, target);
             moved.complete(null);
-            await().until(() -> database.number("""
-                    SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
-                     WHERE datname = current_database() AND NOT granted""") > 0);
+            await().until(() -> database.lockWaiters() > 0);
         });
         reset.join();
 

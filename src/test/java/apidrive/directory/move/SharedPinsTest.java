@@ -102,9 +102,7 @@ class SharedPinsTest extends RowsOnly {
             deleteVersions(first, "ada");
             CompletableFuture<Void> second =
                     CompletableFuture.runAsync(() -> runner.run(connection -> deleteVersions(connection, "bob")));
-            Awaitility.await().until(() -> second.isDone() || database.number("""
-                    SELECT count(*) FROM pg_locks JOIN pg_database ON oid = database
-                     WHERE datname = current_database() AND NOT granted""") > 0);
+            Awaitility.await().until(() -> second.isDone() || database.lockWaiters() > 0);
             first.commit();
             second.join();
         }

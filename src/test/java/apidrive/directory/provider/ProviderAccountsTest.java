@@ -633,9 +633,7 @@ class ProviderAccountsTest {
     }
 
     private void awaitBlocked() {
-        await().until(() -> database.number("""
-                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
-                 WHERE datname = current_database() AND NOT granted""") > 0);
+        await().until(() -> database.lockWaiters() > 0);
     }
 
     private Sessions.Opened setPassword(String name, Audit.Actor creator) {
