@@ -315,6 +315,7 @@ public final class Accounts {
         Suspension.ofLostRights(connection, account.id(), actor);  // being disabled, it has lost all spaces
         Shares.deleteAllOf(connection, account.id());
         Sql.run(connection, UNLINK, actor.name(), account.id());
+        Sessions.signOutAll(connection, account.id(), Optional.empty());  // the cascade would deadlock with a sign-in
         Sql.run(connection, DELETE, account.id());
     }
 

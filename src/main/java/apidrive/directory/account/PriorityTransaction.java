@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param isByAdministrator such transactions run one at a time, and have priority over those of other accounts
  */
-record PriorityTransaction(Database database, boolean isByAdministrator) {
+public record PriorityTransaction(Database database, boolean isByAdministrator) {
     private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -53,12 +53,12 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
         this(database, client.isAdministrator());
     }
 
-    static PriorityTransaction ofAdministrator(Database database) {
+    public static PriorityTransaction ofAdministrator(Database database) {
         return new PriorityTransaction(database, true);
     }
 
     /** Runs the work like {@link Database#inTransaction}, and again if another such transaction has cancelled it. */
-    <T> T call(Database.Work<T> work) {
+    public <T> T call(Database.Work<T> work) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return Client.callWithoutTimeout(() -> attempt(work));
@@ -86,7 +86,7 @@ record PriorityTransaction(Database database, boolean isByAdministrator) {
         }));
     }
 
-    void run(Database.Step step) {
+    public void run(Database.Step step) {
         call(connection -> {
             step.on(connection);
             return null;

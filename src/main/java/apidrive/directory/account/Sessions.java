@@ -65,13 +65,15 @@ public final class Sessions {
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
     /**
      * A script that signs in for each request pushes out its own sessions first: it never uses one again. The last
-     * sign-in stays, or a stolen session could push it out with sessions for the command line.
+     * sign-in stays, or a stolen session could push it out with sessions for the command line. A locked session
+     * stays until the next sign-in, because its request may wait for the password that this one has locked.
      */
     private static final String DELETE_SURPLUS = """
             DELETE FROM directory.session WHERE id IN (
-                SELECT id FROM directory.session WHERE account = ?::uuid
-                 ORDER BY created_at = max(created_at) OVER () DESC, used_at > created_at DESC, used_at DESC
-                OFFSET ?)""";
+                SELECT id FROM directory.session WHERE id = ANY (ARRAY(
+                       SELECT id FROM directory.session WHERE account = ?::uuid
+                        ORDER BY created_at = max(created_at) OVER () DESC, used_at > created_at DESC, used_at DESC
+                       OFFSET ?)) FOR UPDATE SKIP LOCKED)""";
     private static final String USE = LastUse.update("session");
     private static final String ROTATE = """
             UPDATE directory.session SET old_hash = hash, hash = ?, used_at = now() WHERE id = ? AND hash = ?""";

@@ -22,6 +22,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Exposures;
 import apidrive.directory.account.Members;
+import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.share.Shares;
 
 /**
@@ -114,7 +115,7 @@ public final class Reviews {
      * @param numbers empty for all suspended items. The others, such as accounts, are only removed by number
      */
     public void remove(Optional<Set<Long>> numbers, Audit.Actor actor) {
-        List<Effects.Row> chosen = database.inTransaction(connection -> {
+        Database.Work<List<Effects.Row>> removal = connection -> {
             List<Effects.Row> rows = lock(connection, numbers, actor);
             if (numbers.isPresent() && rows.stream().anyMatch(row -> row.kind() == OriginKind.JOIN_TOKEN)) {
                 throw MALFORMED.because("a server has joined with this token; an operator must expel the server");
@@ -132,7 +133,9 @@ public final class Reviews {
             Sql.run(connection, DELETE, array(connection, suspended));
             audit(connection, actor, "remove", suspended);
             return rows;
-        });
+        };
+        List<Effects.Row> chosen = actor.isAdministrator()  // removing a provider ends the access of others
+                ? PriorityTransaction.ofAdministrator(database).call(removal) : database.inTransaction(removal);
         chosen.stream().filter(row -> !row.kind().isSuspendable())
                 .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
                         .filter(item -> numbers.isPresent() || item.isSuspended())

@@ -9,6 +9,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
@@ -33,7 +34,7 @@ public record Leavers(Database database, Provider provider) {
 
     /** Disables the account of a person, if there is one. It keeps its files, groups and credentials. */
     public void disable(String subject) {
-        database.run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             Optional<String> name = findAccount(connection, subject);
             boolean isEnabled = name.isPresent() && !Accounts.lockForRevocation(connection, name.get()).isDisabled();
             ProviderRow.lockActive(connection, provider.kind(), provider.issuer());

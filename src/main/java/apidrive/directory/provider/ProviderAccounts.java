@@ -13,6 +13,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.right.Subjects;
 
@@ -109,13 +110,22 @@ public final class ProviderAccounts {
      * lacks the required group loses all that the provider has given. Throws FORBIDDEN if the provider is suspended.
      */
     public void update(Provider provider, Person person) {
-        database.run(connection -> {
+        Database.Step update = connection -> {
             ProviderRow row = ProviderRow.lockActive(connection, provider, person);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
                 Follower follower = Follower.of(connection, row, null);
                 follower.follow(follower.store(person));
             }
-        });
+        };
+        boolean losesGroup = database
+                .autocommit(connection -> Link.find(connection, provider.kind(), person.subject()))
+                .filter(link -> link.account().isPresent() && !person.groups().containsAll(link.person().groups()))
+                .isPresent();
+        if (losesGroup) {
+            PriorityTransaction.ofAdministrator(database).run(update);
+        } else {
+            database.run(update);
+        }
     }
 
     static Optional<String> suggestAccount(Connection connection, Link link) throws SQLException {

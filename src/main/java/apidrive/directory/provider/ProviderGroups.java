@@ -15,6 +15,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.PriorityTransaction;
 
 /** Lets administrators map the groups of a provider to those of the drive. Thread-safe. */
 public final class ProviderGroups {
@@ -67,7 +68,7 @@ public final class ProviderGroups {
         if (group.isPresent() && !Person.isText(group.get(), Person.MAX_TEXT)) {
             throw MALFORMED.because("this is not the name of a group");
         }
-        database.run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             ProviderRow provider = ProviderRow.lock(connection, kind, actor);
             provider.recordChange(connection, actor, "map-group", name + " to " + group.orElse("no group"));
             Follower follower = Follower.of(connection, provider, actor.client());

@@ -15,6 +15,7 @@ import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
 
@@ -69,7 +70,7 @@ public final class Providers {
      */
     public void save(Provider provider, Audit.Actor actor) {
         GroupRules groups = provider.groups();
-        database.run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             Optional<UUID> sponsor = Origins.lockAccount(connection, actor);
             Optional<ProviderRow> old = ProviderRow.find(connection, provider.kind());
             if (old.isPresent() && !old.get().issuer().equals(provider.issuer())) {
@@ -96,7 +97,7 @@ public final class Providers {
      * if the actor depends on the provider to sign in.
      */
     public void delete(ProviderKind kind, Audit.Actor actor) {
-        database.run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             ProviderRow row = ProviderRow.lock(connection, kind, actor);
             row.requireOtherWayFor(connection, actor, "removing the provider");
             Audit.recordSuccess(connection, actor, "delete-provider", kind.text() + " " + row.issuer());

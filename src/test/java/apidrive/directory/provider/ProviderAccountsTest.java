@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
@@ -598,12 +601,7 @@ class ProviderAccountsTest {
     @Test
     void used_sessions_do_not_push_out_the_last_sign_in() {
         Sessions.Opened owner = signIn(PROVIDER, "ada");
-        database.execute("""
-                INSERT INTO directory.session (id, hash, kind, account, name, client, user_agent, created_at, max_idle,
-                                               ends_at)
-                SELECT gen_random_uuid(), '', 'program', account, name, client, '', created_at - interval '1 hour',
-                       max_idle, ends_at
-                  FROM directory.session, generate_series(1, 999) WHERE name = 'ada'""");
+        addOlderSessions("ada", 999);
 
         signIn(PROVIDER, "ada");
 
@@ -625,6 +623,72 @@ class ProviderAccountsTest {
 
         assertThat(works(ordinary)).isEqualTo(days > 30);
         assertThat(works(administering)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leaves", "loses a group", "group is unmapped"})
+    void taking_access_away_wins_a_deadlock(String change) throws SQLException {
+        admit("1", "ada", "sales");
+        Runnable revocation = switch (change) {
+            case "leaves" -> () -> new Leavers(runner, PROVIDER).disable("1");
+            case "loses a group" -> () -> people.update(PROVIDER, person("1", "ada"));
+            default -> () -> new ProviderGroups(runner).map(OIDC, "sales", Optional.empty(), root);
+        };
+        try (Connection opponent = database.runner().getConnection()) {
+            opponent.setAutoCommit(false);
+            Sql.run(opponent, "LOCK directory.origin IN EXCLUSIVE MODE");
+            CompletableFuture<Boolean> revoked = database.startWaiting(1, () -> {
+                revocation.run();
+                return true;
+            });
+
+            assertThatThrownBy(() -> Sql.run(opponent, "SELECT FROM directory.account FOR NO KEY UPDATE"))
+                    .hasFieldOrPropertyWithValue("SQLState", SqlFailure.QUERY_CANCELED);
+            assertThat(revoked).succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    @Test
+    void a_sign_in_does_not_wait_for_a_surplus_session_that_is_in_use() throws SQLException {
+        signIn(PROVIDER, "ada");
+        addOlderSessions("ada", 999);
+        try (Connection request = database.runner().getConnection()) {
+            request.setAutoCommit(false);
+            Sql.run(request, "SELECT FROM directory.session FOR KEY SHARE");
+
+            assertThat(CompletableFuture.supplyAsync(() -> signIn(PROVIDER, "ada")))
+                    .succeedsWithin(Duration.ofSeconds(20));
+            request.rollback();
+        }
+        signIn(PROVIDER, "ada");
+
+        assertThat(database.number("SELECT count(*) FROM directory.session WHERE name = 'ada'")).isEqualTo(1_000);
+    }
+
+    @Test
+    void the_deletion_of_an_account_lets_a_running_sign_in_finish() throws SQLException {
+        localAdministrator("ada", OPERATOR);
+        setPassword("ada", OPERATOR);
+        try (Connection signIn = database.runner().getConnection()) {
+            signIn.setAutoCommit(false);
+            Sql.run(signIn, "SELECT FROM directory.credential WHERE kind = 'password' FOR NO KEY UPDATE");
+            CompletableFuture<Void> deleted = CompletableFuture.runAsync(() -> accounts.delete("ada", root));
+            awaitBlocked();
+
+            Sql.run(signIn, "SELECT FROM directory.account FOR KEY SHARE");  // as the insert of its session does
+            signIn.commit();
+
+            assertThat(deleted).succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    private void addOlderSessions(String name, int count) {
+        database.update("""
+                INSERT INTO directory.session (id, hash, kind, account, name, client, user_agent, created_at, max_idle,
+                                               ends_at)
+                SELECT gen_random_uuid(), '', 'program', account, name, client, '', created_at - interval '1 hour',
+                       max_idle, ends_at
+                  FROM directory.session, generate_series(1, ?) WHERE name = ?""", count, name);
     }
 
     private Sessions.Opened signIn(Provider provider, String name, String... groups) {
