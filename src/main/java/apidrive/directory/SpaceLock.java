@@ -3,6 +3,7 @@ package apidrive.directory;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
@@ -24,9 +25,7 @@ final class SpaceLock {
             ", set_config('statement_timeout', '%d', true)".formatted(TimeLimit.OF_REQUEST.toMillis());
     private static final String SHARED_SOON = "set_config('lock_timeout', '100ms', true), " + SHARED
             + ", set_config('lock_timeout', before, true) FROM current_setting('lock_timeout') AS before";
-    private static final String SHORT_WAITS = """
-            CASE WHEN current_setting('lock_timeout')::interval NOT BETWEEN '1ms' AND '250ms'
-                 THEN set_config('lock_timeout', '250ms', true) END""";
+    private static final String SHORT_WAITS = TimeLimit.lockWaitsAtMost(Duration.ofMillis(250));
 
     /** Statements on arrays would otherwise be planned anew for each length. */
     private static final String FOR_SEVERAL = "set_config('plan_cache_mode', 'force_generic_plan', true), "

@@ -62,6 +62,13 @@ public final class TimeLimit {
         }
     }
 
+    /** Returns an SQL expression that limits each further wait for a lock. A shorter limit stays. */
+    public static String lockWaitsAtMost(Duration timeout) {
+        return """
+                CASE WHEN current_setting('lock_timeout')::interval NOT BETWEEN '1ms' AND '%1$sms'
+                     THEN set_config('lock_timeout', '%1$sms', true) END""".formatted(timeout.toMillis());
+    }
+
     /** Lets statements take as long as the timeout of the socket allows, until the transaction ends. */
     public static void removeStatementTimeout(Connection connection) throws SQLException {
         setStatementTimeout(connection, Duration.ZERO);

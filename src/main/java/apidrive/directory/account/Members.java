@@ -7,6 +7,7 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Spaces;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -41,7 +43,7 @@ public final class Members {
                 ON CONFLICT (member, group_id) DO UPDATE SET role = excluded.role""";
     private static final String DELETE = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
     /** A manager can add any person, and could keep that person locked by waiting for a slow change of its own. */
-    private static final String LIMIT_WAIT = "SET LOCAL lock_timeout = '400ms'";
+    private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofMillis(400));
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
 
     /** A person in a group. */
