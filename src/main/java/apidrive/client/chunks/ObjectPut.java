@@ -1,6 +1,5 @@
 package apidrive.client.chunks;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,6 +27,7 @@ import apidrive.client.http.RetryPolicy;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.problem.Problem;
+import apidrive.common.wire.BulkFilter;
 import apidrive.common.wire.ChunkId;
 
 /**
@@ -239,7 +239,7 @@ public final class ObjectPut {
     }
 
     /** The first bytes of a stream, up to a limit. */
-    private static final class Part extends FilterInputStream {
+    private static final class Part extends BulkFilter {
         private long left;
 
         private Part(InputStream in, long length) {
@@ -248,14 +248,8 @@ public final class ObjectPut {
         }
 
         @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) throws IOException {
-            int read = left == 0 ? -1 : super.read(into, from, (int) Math.min(left, length));
+        protected int readSome(byte[] into, int from, int length) throws IOException {
+            int read = left == 0 ? -1 : in.read(into, from, (int) Math.min(left, length));
             left -= Math.max(0, read);
             return read;
         }

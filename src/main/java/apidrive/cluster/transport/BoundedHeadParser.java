@@ -1,9 +1,9 @@
 package apidrive.cluster.transport;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
+import apidrive.common.wire.BulkFilter;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpStatus;
@@ -28,9 +28,9 @@ final class BoundedHeadParser extends DefaultHttpResponseParser {
 
     @Override
     public ClassicHttpResponse parse(SessionInputBuffer buffer, InputStream socket) throws IOException, HttpException {
-        ClassicHttpResponse answer = super.parse(buffer, new FilterInputStream(socket) {
+        ClassicHttpResponse answer = super.parse(buffer, new BulkFilter(socket) {
             @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
                 if (bytesRead >= MAX_BYTES) {
                     throw new MessageConstraintException("the headers of the answer are too long");
                 }

@@ -1,10 +1,11 @@
 package apidrive.common.tls;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.util.function.LongSupplier;
+
+import apidrive.common.wire.BulkFilter;
 
 /**
  * A socket below TLS that limits the records without application data (RFC 8446 §5.1). Java keeps the messages in
@@ -38,15 +39,9 @@ public final class TlsRecordSocket extends Socket {
 
     @Override
     public InputStream getInputStream() throws IOException {
-        return new FilterInputStream(super.getInputStream()) {
+        return new BulkFilter(super.getInputStream()) {
             @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-            }
-
-            @Override
-            public int read(byte[] buffer, int offset, int wanted) throws IOException {
+            protected int readSome(byte[] buffer, int offset, int wanted) throws IOException {
                 int count = in.read(buffer, offset, wanted);
                 for (int at = offset; plainBytes != null && at < offset + count; ) {
                     at += advance(buffer[at], offset + count - at);

@@ -1,12 +1,13 @@
 package apidrive.directory.ldap;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+
+import apidrive.common.wire.BulkFilter;
 
 /**
  * A socket that limits the time and the bytes of each answer. JNDI limits neither a TLS handshake, nor an answer that
@@ -44,15 +45,9 @@ final class LimitedSocket extends Socket {
 
     @Override
     public InputStream getInputStream() throws IOException {
-        return new FilterInputStream(super.getInputStream()) {
+        return new BulkFilter(super.getInputStream()) {
             @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-            }
-
-            @Override
-            public int read(byte[] buffer, int offset, int length) throws IOException {
+            protected int readSome(byte[] buffer, int offset, int length) throws IOException {
                 if (received > MAX_ANSWER) {
                     throw exceed("The server sent an answer of more than " + (MAX_ANSWER >> 20) + " MiB.");
                 }

@@ -1,13 +1,13 @@
 package apidrive.drive.upload;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
+import apidrive.common.wire.BulkFilter;
 import apidrive.directory.history.Quota;
 
 /** Ends an upload of unknown length with QUOTA_EXCEEDED as soon as it is too large, before it fills the disks. */
-final class QuotaStream extends FilterInputStream {
+final class QuotaStream extends BulkFilter {
     private long room;
 
     QuotaStream(InputStream in, long room) {
@@ -16,7 +16,7 @@ final class QuotaStream extends FilterInputStream {
     }
 
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
+    protected int readSome(byte[] into, int offset, int length) throws IOException {
         int read = in.read(into, offset, length);
         room -= Math.max(0, read);
         if (room < 0) {

@@ -1,11 +1,12 @@
 package apidrive.object.owner;
 
-import apidrive.common.batch.Client;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+
+import apidrive.common.batch.Client;
+import apidrive.common.wire.BulkFilter;
 
 /** The bytes of a running upload, which count against its owner until the directory has them. Thread-safe. */
 public final class Reservation implements AutoCloseable {
@@ -31,9 +32,9 @@ public final class Reservation implements AutoCloseable {
 
     /** Returns a stream that reserves each byte that is read. It throws QUOTA_EXCEEDED when they no longer fit. */
     public InputStream count(InputStream body) {
-        return counter.isEmpty() ? body : new FilterInputStream(body) {
+        return counter.isEmpty() ? body : new BulkFilter(body) {
             @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
                 int read = in.read(into, offset, length);
                 if (read > 0) {
                     counter.get().add(read);

@@ -1,10 +1,11 @@
 package apidrive.object.resumable;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+
+import apidrive.common.wire.BulkFilter;
 
 /**
  * Lets another request save the progress of an upload while its writer waits for bytes. Otherwise a client whose
@@ -22,9 +23,9 @@ final class ProgressSaver {
     InputStream open(InputStream body, Runnable action) {
         idle.acquireUninterruptibly();
         save = action;
-        return new FilterInputStream(body) {
+        return new BulkFilter(body) {
             @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
                 idle.release();
                 try {
                     return body.read(into, offset, length);
