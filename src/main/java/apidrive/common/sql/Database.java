@@ -73,6 +73,23 @@ public final class Database {
         }
     }
 
+    private record NestedLimits(Limit outer, Limit inner) implements Limit {
+        @Override
+        public <T> T run(Supplier<T> work) {
+            return outer.run(() -> inner.run(work));
+        }
+
+        @Override
+        public <T> T runRepeatable(Function<Optional<Duration>, T> work) {
+            return outer.runRepeatable(first -> inner.runRepeatable(second -> work.apply(second.or(() -> first))));
+        }
+
+        @Override
+        public Limit forLongWork() {
+            return new NestedLimits(outer.forLongWork(), inner.forLongWork());
+        }
+    }
+
     private final Connections connections;
     private final Limit limit;
     private final Optional<Step> beforeCommit;
@@ -97,28 +114,13 @@ public final class Database {
         return new Database(connections, limit, beforeCommit, next);
     }
 
-    public Database withLimit(Limit next) {
-        return new Database(connections, next, beforeCommit, listener);
+    /** Returns this database for work that must pass {@code outer}, and then any limit that it has already. */
+    public Database withLimit(Limit outer) {
+        return new Database(connections, new NestedLimits(outer, limit), beforeCommit, listener);
     }
-
-    /** Returns this database for work that must pass {@code outer} first, and then its present limit. */
-    public Database behind(Limit outer) {
-        return withLimit(new Limit() {
-            @Override
-            public <T> T run(Supplier<T> work) {
-                return outer.run(() -> limit.run(work));
-            }
-
-            @Override
-            public <T> T runRepeatable(Function<Optional<Duration>, T> work) {
-                return outer.run(() -> limit.runRepeatable(work));
-            }
-        });
-    }
-
     /** Returns this database for work that may hold its connection for seconds, for which a limit may be stricter. */
     public Database forLongWork() {
-        return withLimit(limit.forLongWork());
+        return new Database(connections, limit.forLongWork(), beforeCommit, listener);
     }
 
     /**

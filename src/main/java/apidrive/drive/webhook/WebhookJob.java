@@ -35,7 +35,7 @@ public final class WebhookJob implements Job, AutoCloseable {
     /** {@code database} must refuse to commit once another node runs this job. */
     public WebhookJob(Database database, Deliveries.Sender sender, InstantSource clock) {
         Bulkhead connections = new Bulkhead(MAX_CONNECTIONS, "too many webhooks wait for the directory");
-        this.deliveries = new Deliveries(database.behind(connections::run), clock);
+        this.deliveries = new Deliveries(database.withLimit(connections::run), clock);
         this.sender = sender;
     }
 

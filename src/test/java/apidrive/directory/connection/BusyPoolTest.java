@@ -97,7 +97,7 @@ class BusyPoolTest {
         lockOnOtherNode(1, end);
         Stream.of("b", "c").forEach(address -> increment(address, 1, true));
         awaitWaiters(2);
-        Database job = directory.database().forLongWork().behind(new Bulkhead(2, "busy")::run);
+        Database job = directory.database().forLongWork().withLimit(new Bulkhead(2, "busy")::run);
         String write = "UPDATE public.counter SET count = 0 RETURNING id";
 
         assertThat(CompletableFuture.runAsync(() -> job.first(write, row -> true), threads))
