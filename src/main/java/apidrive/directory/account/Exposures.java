@@ -32,10 +32,14 @@ public final class Exposures {
             INSERT INTO directory.exposure (account, sponsor, server)
             SELECT ?, unnest(sponsors || name), '' FROM directory.account WHERE account = ?::uuid
                 ON CONFLICT DO NOTHING""";
-    /** It counts as a server that is not in the settings, so a reset also ends it for an account that was demoted. */
+    /**
+     * The {@code server} of an exposure through a password. No provider has this server, so a reset also ends the
+     * exposure of an account that was demoted.
+     */
+    private static final String BY_PASSWORD = "password link";
     private static final String RECORD_PASSWORD = """
             INSERT INTO directory.exposure (account, sponsor, server, since)
-            SELECT account, unnest(sponsors), 'password link', 'epoch'
+            SELECT account, unnest(sponsors), ?, 'epoch'
               FROM directory.account WHERE account = ? AND NOT EXISTS (
                    SELECT FROM directory.credential
                     WHERE account = account.account AND kind = 'password' AND created_at < now() - interval '30 days')
@@ -62,7 +66,7 @@ public final class Exposures {
                  OR server <> '' AND NOT is_trusted AND server NOT IN (SELECT server FROM directory.provider))""");
     /** The links of the appointees work until they are suspended, so one may have been used during the reset. */
     private static final String TAKE_PASSWORDS =
-            TAKE.formatted("sponsor = ? AND name <> sponsor AND server = 'password link'");
+            TAKE.formatted("sponsor = ? AND name <> sponsor AND server = '" + BY_PASSWORD + "'");
     private static final String TAKE_OF_SERVER =
             TAKE.formatted("server IN (SELECT server FROM directory.provider WHERE id = ? AND is_suspended)");
     private static final String TRUST = """
@@ -104,7 +108,7 @@ public final class Exposures {
      * nothing for a password of more than 30 days, with which its owner must have signed in.
      */
     public static void recordPassword(Connection connection, UUID account) throws SQLException {
-        Sql.run(connection, RECORD_PASSWORD, account);
+        Sql.run(connection, RECORD_PASSWORD, BY_PASSWORD, account);
     }
 
     /** An owner without a provider notices a stranger's password, and asks for another reset. */
