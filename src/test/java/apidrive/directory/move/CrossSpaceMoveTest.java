@@ -8,14 +8,17 @@ import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import apidrive.common.batch.FixedClient;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
 import apidrive.directory.RowsOnly;
@@ -63,6 +66,20 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         assertThat(sizes(ada, "ada/f/a")).containsExactly(500L);
         assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
+    }
+
+    @Test
+    void a_move_that_is_rolled_back_counts_against_the_write_budget() {
+        put(ada, "ada/a", 1);
+        Supplier<Throwable> refusedMove = () -> catchThrowable(() ->
+                directory.transfer(path("ada/a"), path("bob/a"), ADMINISTRATOR, (source, target) -> {
+                    target.rows().addRewritten(1L << 30);
+                    throw QUOTA_EXCEEDED.because("the target is full");
+                }));
+        FixedClient client = new FixedClient("127.0.0.1", "");
+
+        assertThat(client.serve(refusedMove)).matches(QUOTA_EXCEEDED::matches);
+        assertThat(client.serve(refusedMove)).hasMessageContaining("many large changes");
     }
 
     @Test
