@@ -14,6 +14,7 @@ import static apidrive.directory.origin.OriginKind.STORE;
 import static apidrive.directory.origin.OriginKind.TOKEN;
 import static apidrive.directory.origin.OriginKind.WEBHOOK;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -180,6 +181,16 @@ record Effects(Map<OriginKind, String> statements) {
             APPLICATION, delete("application"),
             TOKEN, delete("credential")));
 
+    /**
+     * Locks the things that have several origins, in a statement before the effect. Otherwise one account could keep
+     * a thing while the reset of another suspends it, and neither would see the other (write skew). A suspended role
+     * has no row, so its group stands for it.
+     */
+    private static final Map<OriginKind, String> LOCKS = Map.of(
+            SHARE, lock("share", "id", "target"),
+            STORE, lock("store", "store", "target"),
+            ROLE, lock("account", "account", "(SELECT account FROM directory.space WHERE space = origin.space)"));
+
     /** A row of {@code origin}. */
     record Row(long number, OriginKind kind) {
         /** Reads the first two columns. */
@@ -200,9 +211,22 @@ record Effects(Map<OriginKind, String> statements) {
         for (OriginKind kind : OriginKind.values()) {
             Long[] numbers = rows.stream().filter(row -> row.kind() == kind).map(Row::number).toArray(Long[]::new);
             if (numbers.length > 0 && statements.containsKey(kind)) {
-                Sql.run(connection, statements.get(kind), connection.createArrayOf("bigint", numbers));
+                Array origins = connection.createArrayOf("bigint", numbers);
+                if (LOCKS.containsKey(kind)) {
+                    Sql.run(connection, LOCKS.get(kind), origins);
+                }
+                Sql.run(connection, statements.get(kind), origins);
             }
         }
+    }
+
+    /** {@code value} is the expression that gives the {@code key} for a row of {@code origin}. */
+    private static String lock(String table, String key, String value) {
+        return """
+                SELECT count(*) FROM (
+                    SELECT FROM directory.%1$s
+                     WHERE %2$s = ANY (ARRAY(SELECT %3$s FROM directory.origin WHERE number = ANY (?)))
+                     ORDER BY %2$s FOR NO KEY UPDATE) AS locked""".formatted(table, key, value);
     }
 
     private static String setSuspended(String table, boolean value) {
