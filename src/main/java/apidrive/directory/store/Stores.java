@@ -171,6 +171,7 @@ public final class Stores implements StoreSecrets {
 
     public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
         Optional<Integer> owner = ownerOfNew(connection, space, caller);
+        Origins.lockAccount(connection, caller.actor());  // so that its concurrent requests count each other
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }

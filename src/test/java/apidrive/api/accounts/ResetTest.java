@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +51,7 @@ import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDesktop;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,8 +78,9 @@ class ResetTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("allow-private-clouds", "true", "trusted-proxies", "127.0.0.1",
-                "restore-window", "P2D", "network-key-file", TestNode.NETWORK_KEY_FILE.toString()));
+        node = TestNode.start(TestDesktop.nodeSettings(Map.of("allow-private-clouds", "true",
+                "trusted-proxies", "127.0.0.1", "restore-window", "P2D",
+                "network-key-file", TestNode.NETWORK_KEY_FILE.toString())));
         admin = administrator(node);
         stranger = TestClient.of(node);
         mallory = invite(admin, "mallory");
@@ -604,6 +607,22 @@ class ResetTest {
         String link = createLink(admin, "sue/");
 
         assertThat(thief.read("/api/drive/shares")).contains("\"sue\"").doesNotContain(link);
+    }
+
+    @Test
+    void concurrent_requests_do_not_exceed_the_limit_on_stores() throws SQLException {
+        TestClient owner = invite(admin, "many-stores");
+        IntFunction<Integer> add = n -> owner.json("POST", "/api/drive/storage/members", "Name", "pc" + n).status();
+        IntStream.range(0, 63).forEach(add::apply);
+
+        try (Connection lock = node.database().owner().getConnection()) {
+            lock.setAutoCommit(false);
+            Accounts.lock(lock, "many-stores");
+            CompletableFuture<List<Integer>> both = startWaiting(2, () -> concurrently(2, n -> add.apply(63 + n)));
+            lock.commit();
+
+            assertThat(both.join()).containsOnlyOnce(403);
+        }
     }
 
     @Test
