@@ -120,7 +120,14 @@ public final class FolderRows {
      */
     public static void requirePathsFit(Connection connection, int space, long entry, FilePath from, FilePath to)
             throws SQLException {
-        if (!to.isFolder() || to.keys().size() <= from.keys().size() && bytes(to) <= bytes(from)) {
+        if (to.keys().size() > from.keys().size() || bytes(to) > bytes(from)) {
+            requirePathsFit(connection, space, entry, to);
+        }
+    }
+
+    /** Throws MALFORMED if something in an entry would have a path with too many names or bytes at {@code to}. */
+    static void requirePathsFit(Connection connection, int space, long entry, FilePath to) throws SQLException {
+        if (!to.isFolder()) {
             return;
         }
         Optional<Boolean> isTooDeep = Sql.first(connection, BEYOND_LIMITS, row -> row.getBoolean(1), space, entry,

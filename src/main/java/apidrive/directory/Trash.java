@@ -137,13 +137,16 @@ public final class Trash {
      */
     public Page<Item> items(String space, Caller caller, long after, PageLimit limit) {
         caller.limit().requireNone();
-        return database.inSnapshot(connection -> {
-            Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
-            PageBuilder<Item> page = new PageBuilder<>(limit, item -> item.path().pageBytes());
-            return page.read(connection, PAGE, row -> item(space, row, caller), top.space(), directory.now(),
-                    top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
-                    caller.subjects(connection), after, page.wanted());
-        });
+        return database.inSnapshot(connection -> items(connection, space, caller, after, limit));
+    }
+
+    private Page<Item> items(Connection connection, String space, Caller caller, long after, PageLimit limit)
+            throws SQLException {
+        Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
+        PageBuilder<Item> page = new PageBuilder<>(limit, item -> item.path().pageBytes());
+        return page.read(connection, PAGE, row -> item(space, row, caller), top.space(), directory.now(),
+                top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
+                caller.subjects(connection), after, page.wanted());
     }
 
     /**
@@ -153,6 +156,7 @@ public final class Trash {
     public FilePath restore(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         return directory.change(Action.RESTORE, item.path(), caller, change -> {
+            requireUnchanged(change, item);
             if (!restoreUnlessTaken(change, item)) {
                 throw Change.exists(item.path());
             }
@@ -165,9 +169,10 @@ public final class Trash {
         Item item = item(to.space(), number, caller);
         FilePath path = item.path().destination(to);
         return directory.change(Action.RESTORE, path, caller, change -> {
+            requireUnchanged(change, item);
             requireRestorer(change, item);
             int space = change.destinationFolder(path).space();
-            FolderRows.requirePathsFit(change.connection(), space, number, item.path(), path);
+            FolderRows.requirePathsFit(change.connection(), space, number, path);
             restore(change, number, path);
             return path;
         });
@@ -221,6 +226,7 @@ public final class Trash {
     private static boolean restoreUnlessTaken(Change change, Item item) throws SQLException {
         requireRestorer(change, item);
         Found present = PathLookup.find(change.connection(), item.path(), change.caller());
+        FolderRows.requirePathsFit(change.connection(), present.space(), item.number(), item.path());
         if (!present.exists()) {
             restore(change, item.number(), item.path());
             return true;
@@ -248,6 +254,7 @@ public final class Trash {
     public void delete(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         directory.run(Action.PURGE, item.path(), caller, change -> {
+            requireUnchanged(change, item);
             int id = PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).space();
             History.requireRemover(change.connection(), space, caller);
             if (usesQuota(change, END, id, number)) {
@@ -295,6 +302,16 @@ public final class Trash {
     private Item item(String space, long number, Caller caller) {
         return items(space, caller, number - 1, PageLimit.ofAnswer(1)).items().stream()
                 .filter(item -> item.number() == number).findFirst().orElseThrow(() -> missing(number));
+    }
+
+    /** While a request waits for the lock, its item can be restored, filled, and deleted again at another path. */
+    private void requireUnchanged(Change change, Item seen) throws SQLException {
+        Page<Item> present = items(change.connection(), seen.path().space(), change.caller(), seen.number() - 1,
+                PageLimit.ofAnswer(1));
+        if (present.items().stream().noneMatch(item -> item.number() == seen.number()
+                && item.path().equals(seen.path()) && item.deletedAt().equals(seen.deletedAt()))) {
+            throw missing(seen.number());
+        }
     }
 
     private static RuntimeException missing(long number) {

@@ -41,6 +41,8 @@ import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes and reads of the directory, without a node. */
 class DirectoryTest {
@@ -265,6 +267,42 @@ class DirectoryTest {
 
         assertThat(files()).containsKey("a/b/" + LONG.substring(1) + "123").doesNotContainKey("longer/b/");
         assertThat(outcome(() -> move("a/b/", "longer/b/"))).isEqualTo("MALFORMED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore", "restoreTo", "delete"})
+    void an_item_that_was_restored_and_deleted_again_while_a_request_waited_is_not_found(String request) {
+        put("longer/file", "x");
+        trash.add(file("longer/"), CALLER, Precondition.NONE);
+        long number = trash.items("public", CALLER, 0, PageLimit.STREAMED).items().get(0).number();
+
+        CompletableFuture<String> late = directory.change(Action.RESTORE, file("a/"), CALLER, change -> {
+            Trash.restore(change, number, file("a/"));
+            Trash.add(change, file("a/"), Precondition.NONE);
+            return database.startWaiting(1, () -> outcome(() -> {
+                switch (request) {
+                    case "restore" -> trash.restore("public", number, CALLER);
+                    case "restoreTo" -> trash.restoreTo(number, file("other/"), CALLER);
+                    default -> trash.delete("public", number, CALLER);
+                }
+            }));
+        });
+
+        assertThat(late.join()).isEqualTo("FILE_NOT_FOUND");
+    }
+
+    @Test
+    void a_restore_checks_all_paths_whatever_the_trash_says_of_the_old_one() {
+        put("a/" + LONG + "1", "x");
+        trash.add(file("a/"), CALLER, Precondition.NONE);
+        database.execute("UPDATE directory.trash SET path = 'longer/'");
+        long number = trash.items("public", CALLER, 0, PageLimit.STREAMED).items().get(0).number();
+
+        assertThat(outcome(() -> trash.restore("public", number, CALLER))).isEqualTo("MALFORMED");
+        put("longer/merged", "x");
+        assertThat(outcome(() -> trash.restore("public", number, CALLER))).isEqualTo("MALFORMED");
+        assertThat(outcome(() -> trash.restoreTo(number, file("other/"), CALLER))).isEqualTo("MALFORMED");
+        assertThat(outcome(() -> trash.restoreTo(number, file("b/"), CALLER))).isEqualTo("done");
     }
 
     @Test
