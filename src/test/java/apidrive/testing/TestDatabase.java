@@ -253,6 +253,18 @@ public final class TestDatabase implements AutoCloseable {
         return result;
     }
 
+    /** Runs two transactions, and commits the first when the second has ended, or waits for it. */
+    public void overlap(Database.Step first, Database.Step second) throws SQLException {
+        try (Connection connection = runner().getConnection()) {
+            connection.setAutoCommit(false);
+            first.on(connection);
+            CompletableFuture<Void> other = CompletableFuture.runAsync(() -> new Database(runner()).run(second));
+            await().until(() -> other.isDone() || lockWaiters() > 0);
+            connection.commit();
+            other.join();
+        }
+    }
+
     /** The first column of the first row, as superuser. */
     public long number(String sql, Object... values) {
         try (Connection connection = superuser().getConnection()) {

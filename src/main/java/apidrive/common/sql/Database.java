@@ -118,6 +118,7 @@ public final class Database {
     public Database withLimit(Limit outer) {
         return new Database(connections, new NestedLimits(outer, limit), beforeCommit, listener);
     }
+
     /** Returns this database for work that may hold its connection for seconds, for which a limit may be stricter. */
     public Database forLongWork() {
         return new Database(connections, limit.forLongWork(), beforeCommit, listener);

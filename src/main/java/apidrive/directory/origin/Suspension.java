@@ -47,8 +47,8 @@ public final class Suspension {
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
     /**
-     * What outlives an account in a group gets further origins: the account that took its rights there away, and the
-     * accounts that gave them; a share also gets the account's sponsors, which could make it an administrator.
+     * What outlives an account in a group gets further origins: the account that took its rights there away, the
+     * accounts that gave them, and the account's sponsors, which could make it an administrator.
      * Otherwise an intruder could hide a link or a member from the reset, by setting it up with a second account and
      * removing that one. An administrator's reset shows members, and suspends none.
      */
@@ -66,7 +66,7 @@ public final class Suspension {
                       AND given.space IN (origin.space, origin.first_space)
                     UNION ALL
                    SELECT account, NULL, true FROM directory.account
-                    WHERE name = ANY (me.sponsors) AND origin.kind = 'share')
+                    WHERE name = ANY (me.sponsors))
                    AS heir (account, credential, administers),
                    LATERAL (SELECT CASE WHEN kind = 'role' AND administers THEN 'member' ELSE kind END)
                    AS inherited (new_kind)
@@ -75,6 +75,14 @@ public final class Suspension {
                     WHERE (same.kind, same.target, same.space, same.account)
                           = (new_kind, origin.target, origin.space, heir.account))"""
             .formatted(IS_OF_GROUP, Origins.MANAGES);
+    /**
+     * A running reset of an heir sees no origin that it is just inheriting. This lock makes it wait, or waits for it.
+     * It comes after the slow statements, because the heirs can set nothing up until the commit.
+     */
+    private static final String LOCK_HEIRS = """
+            SELECT FROM directory.account WHERE account = ANY (ARRAY(
+                   SELECT account FROM directory.origin WHERE kind IN ('role', 'member') AND person = ?))
+             ORDER BY account FOR NO KEY UPDATE""";
     /** No quota counts origins. So a thing that would have more than 40 is suspended instead of getting heirs. */
     private static final String MARK_CROWDED = MARK.formatted("""
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
@@ -102,9 +110,9 @@ public final class Suspension {
             UPDATE directory.origin SET needs_review = true, account = NULL
              WHERE kind = 'administrator' AND person = ?""";
     /** Goes by name, so it also works if an intruder has deleted the sponsor, which then inherits no origins. */
-    private static final String MARK_LEFT_SHARES = """
+    private static final String MARK_LEFT_BEHIND = """
             UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
-             WHERE me.account = origin.account AND kind = 'share' AND NOT needs_review AND %s
+             WHERE me.account = origin.account AND kind IN ('share', 'member') AND NOT needs_review AND %s
                AND (SELECT name FROM directory.account WHERE account = ?) = ANY (me.sponsors)
             RETURNING number, kind""".formatted(IS_LOST);
     private static final String MARK_PROVIDERS = """
@@ -166,7 +174,7 @@ public final class Suspension {
                 Sql.run(connection, HAND_OVER, appointee);
             }
         } while (!demoted.isEmpty());
-        suspend(connection, MARK_LEFT_SHARES, account);
+        suspend(connection, MARK_LEFT_BEHIND, account);
     }
 
     /**
@@ -210,8 +218,11 @@ public final class Suspension {
         suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
         suspend(connection, MARK_UNREVIEWED, account);
         suspend(connection, MARK_CROWDED, account, space.orElse(null));
-        Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
-                space.orElse(null), account);
+        if (Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
+                space.orElse(null), account) > 0) {
+            Sql.run(connection, LOCK_HEIRS, account);
+            suspend(connection, MARK_UNREVIEWED, account);  // again, for a reset that has ended meanwhile
+        }
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }

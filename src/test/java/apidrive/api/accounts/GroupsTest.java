@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -25,6 +26,10 @@ import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Members;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.share.Share;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
@@ -341,6 +346,53 @@ class GroupsTest {
         stranger.get(link).is(200);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reset_shows_the_member_of_an_appointee_who_has_resigned(boolean isRobbedCreatedAgain) {
+        SyncApp robbed = newAdministrator();
+        SyncApp appointee = SyncApp.invite(admin, "appointee");
+        SyncApp hidden = SyncApp.invite(admin, "hidden");
+        appointManager(robbed, appointee);
+        setRole(appointee, hidden, "manager").is(204);
+        robbed.browser().ok("PUT", "/api/admin/accounts/" + appointee.name(), "IsAdministrator", true);
+        robbed.browser().delete(member(appointee)).is(204);
+        if (isRobbedCreatedAgain) {
+            appointee.browser().delete("/api/admin/accounts/" + robbed.name()).is(204);
+        }
+        appointee.browser().ok("PUT", "/api/admin/accounts/" + appointee.name(), "IsAdministrator", false);
+        if (isRobbedCreatedAgain) {
+            admin.ok("POST", "/api/admin/accounts", "Name", robbed.name(), "IsAdministrator", true);
+        }
+        admin.ok("POST", "/api/admin/accounts/" + robbed.name() + "/password-link?lockOut=true");
+
+        removeInReview(reset(robbed), hidden);
+
+        assertThat(hidden.browser().status("GET", file)).isEqualTo(404);
+    }
+
+    @Test
+    void a_reset_finds_the_member_that_its_account_is_just_inheriting() throws SQLException {
+        SyncApp hidden = SyncApp.invite(admin, "hidden");
+        setRole(manager, editor, "manager").is(204);
+        setRole(editor, hidden, "manager").is(204);
+
+        node.directory().overlap(this::removeEditor, connection -> suspendAllOf(connection, manager));
+
+        assertThat(hidden.browser().status("GET", file)).isEqualTo(404);
+    }
+
+    @Test
+    void a_member_that_leaves_during_the_reset_of_an_administrator_hides_no_other() throws SQLException {
+        SyncApp robbed = newAdministrator();
+        SyncApp hidden = SyncApp.invite(admin, "hidden");
+        appointManager(robbed, editor);
+        setRole(editor, hidden, "manager").is(204);
+
+        node.directory().overlap(connection -> suspendAllOf(connection, robbed), this::removeEditor);
+
+        assertThat(hidden.browser().status("GET", file)).isEqualTo(404);
+    }
+
     @Test
     void disabling_an_account_does_not_hide_its_takeover_from_the_review() {
         SyncApp robbed = newAdministrator();
@@ -501,6 +553,15 @@ class GroupsTest {
         editor.browser().put(FILES + team + "/inbox/new", "text").is(201);
         editor.browser().put(FILES + team + "/new", "text").is(403);
         assertThat(shares(editor)).isEmpty();
+    }
+
+    private void removeEditor(Connection connection) throws SQLException {
+        Members.set(connection, team, editor.name(), Optional.empty(), new Audit.Actor("operator", null));
+    }
+
+    /** As a reset does that has not locked the team's space, because the account has things in very many. */
+    private static void suspendAllOf(Connection connection, SyncApp person) throws SQLException {
+        Suspension.ofAccount(connection, Accounts.lock(connection, person.name()).id(), false);
     }
 
     private String member(SyncApp person) {

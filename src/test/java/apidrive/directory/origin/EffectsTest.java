@@ -1,13 +1,10 @@
 package apidrive.directory.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -45,7 +42,7 @@ class EffectsTest extends RowsOnly {
     void a_reset_suspends_what_another_account_is_just_keeping(OriginKind kind) throws SQLException {
         suspendByAda(kind);
 
-        overlap(keep(ada), reset(bob));
+        database.overlap(keep(ada), reset(bob));
 
         assertThat(database.texts(WORKING.get(kind))).isEmpty();
     }
@@ -55,7 +52,7 @@ class EffectsTest extends RowsOnly {
     void keeping_does_not_undo_the_running_reset_of_another_account(OriginKind kind) throws SQLException {
         suspendByAda(kind);
 
-        overlap(reset(bob), keep(ada));
+        database.overlap(reset(bob), keep(ada));
 
         assertThat(database.texts(WORKING.get(kind))).isEmpty();
     }
@@ -66,7 +63,7 @@ class EffectsTest extends RowsOnly {
         suspendByAda(kind);
         runner.run(reset(bob));
 
-        overlap(keep(ada), keep(bob));
+        database.overlap(keep(ada), keep(bob));
 
         assertThat(database.texts(WORKING.get(kind))).hasSize(1);
     }
@@ -79,18 +76,6 @@ class EffectsTest extends RowsOnly {
                   FROM (%s) AS thing, directory.account WHERE is_administrator""".formatted(WORKING.get(kind)),
                 kind.text());
         runner.run(reset(ada));
-    }
-
-    /** Commits the first transaction when the second has ended, or waits for it. */
-    private void overlap(Database.Step first, Database.Step second) throws SQLException {
-        try (Connection connection = database.runner().getConnection()) {
-            connection.setAutoCommit(false);
-            first.on(connection);
-            CompletableFuture<Void> other = CompletableFuture.runAsync(() -> runner.run(second));
-            await().until(() -> other.isDone() || database.lockWaiters() > 0);
-            connection.commit();
-            other.join();
-        }
     }
 
     private static Database.Step reset(Caller person) {
