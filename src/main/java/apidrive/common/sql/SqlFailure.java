@@ -51,6 +51,11 @@ public final class SqlFailure extends RuntimeException {
         return sqlState.equals(state);
     }
 
+    /** Whether the SQLSTATE is of class 23, "integrity constraint violation". */
+    public boolean isConstraintViolation() {
+        return sqlState.startsWith("23");
+    }
+
     /** Whether the server found corrupt data (class XX). */
     public boolean isCorruption() {
         return sqlState.startsWith("XX");

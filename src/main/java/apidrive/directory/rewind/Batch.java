@@ -33,7 +33,8 @@ import apidrive.directory.rewind.BatchRows.Row;
  * lock forbids, is skipped, and never makes the batch fail.
  *
  * <p>A step that moves a folder may read all that is in it. After a timeout, the next batch therefore has a tenth of
- * the steps, and after a fast batch twice as many. A step that times out alone is skipped, so every rewind ends.
+ * the steps, and after a fast batch twice as many. So it is after the violation of a constraint. A step that fails
+ * alone is skipped, so every rewind ends.
  */
 final class Batch {
     private static final int MAX_STEPS = 1_000;  // usually a fraction of a second
@@ -55,13 +56,13 @@ final class Batch {
             UPDATE directory.rewind SET batch_size = ? WHERE space = ? AND started_at = ? AND done = ?""";
     private static final String FIND = Rewind.SELECT + "WHERE space = ?";
 
-    /** The steps have exceeded their time limit, and their transaction is rolled back. */
-    private static final class TimedOut extends RuntimeException {
+    /** The steps have exceeded their time limit or violated a constraint, and are rolled back. */
+    private static final class Failed extends RuntimeException {
         private final int space;
         private final int done;
         private final int nextSize;
 
-        TimedOut(int space, int done, int size) {
+        Failed(int space, int done, int size) {
             this.space = space;
             this.done = done;
             this.nextSize = size == 1 ? 0 : Math.max(1, size / 10);
@@ -84,7 +85,7 @@ final class Batch {
         try {
             return directory.change(Action.REWIND, top, rewind.starter(), change ->
                     new Batch(change, PathLookup.find(change.connection(), top, change.caller())).run(rewind));
-        } catch (TimedOut batch) {
+        } catch (Failed batch) {
             database.update(SHRINK, batch.nextSize, batch.space, rewind.startedAt(), batch.done);
             return rewind;
         }
@@ -121,8 +122,9 @@ final class Batch {
             TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
             return succeeded;
         } catch (SQLException e) {
-            if (SqlFailure.QUERY_CANCELED.equals(e.getSQLState())) {
-                throw new TimedOut(space, steps.get(0).number() - 1, size);
+            SqlFailure failure = new SqlFailure(e);
+            if (failure.is(SqlFailure.QUERY_CANCELED) || failure.isConstraintViolation()) {
+                throw new Failed(space, steps.get(0).number() - 1, size);
             }
             throw e;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
@@ -38,13 +39,17 @@ record Location(int space, Optional<FilePath> path, List<Long> entries, boolean 
 
     /** Returns the path that an entry has with this key in this folder; empty if it is too long. */
     Optional<EntryPath> child(String key, long entry) {
-        return path.flatMap(folder -> key.isEmpty() ? Optional.of(folder.asFile()) : resolve(folder, key))
+        return path.flatMap(folder -> ifValid(() -> key.isEmpty() ? folder.asFile() : folder.resolve(key)))
                 .map(child -> new EntryPath(space, child, Stream.concat(entries.stream(), Stream.of(entry)).toList()));
     }
 
     private static Optional<FilePath> resolve(FilePath folder, String relative) {
+        return ifValid(() -> folder.resolve(relative));
+    }
+
+    private static Optional<FilePath> ifValid(Supplier<FilePath> path) {
         try {
-            return Optional.of(folder.resolve(relative));
+            return Optional.of(path.get());
         } catch (ProblemException tooLong) {
             return Optional.empty();
         }

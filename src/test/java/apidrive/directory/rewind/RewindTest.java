@@ -21,6 +21,8 @@ import apidrive.common.wire.NodeId;
 import apidrive.directory.Directory;
 import apidrive.directory.Trash;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RewindTest extends RewindFixture {
     @Test
@@ -205,15 +207,28 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
-    void skips_only_the_step_that_always_takes_too_long() {
+    void skips_the_nameless_file_of_a_folder_that_is_now_at_the_greatest_depth() {
+        String deep = "ada/" + "d/".repeat(100);
+        directory.createFolder(path("ada/f/"), ada);
+        directory.put(path("ada/f/").asFile(), ada, NONE, draft(1, Optional.empty()));
+        Instant moment = directory.now();
+        trash.add(path("ada/f/").asFile(), ada, NONE);
+        move(ada, "ada/f/", deep);
+        directory.createFolder(path("ada/f/"), ada);
+
+        assertThat(rewind(deep, moment).skipped()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"query_canceled", "unique_violation"})
+    void skips_only_the_step_that_always_fails(String error) {
         List.of("a", "b", "c").forEach(file -> put(ada, "ada/" + file, 10));
         Instant moment = directory.now();
         List.of("a", "b", "c").forEach(file -> move(ada, "ada/" + file, "ada/" + file + "2"));
         database.execute("""
-                CREATE FUNCTION directory.time_out() RETURNS trigger LANGUAGE plpgsql
-                    AS 'BEGIN RAISE query_canceled; END';
-                CREATE TRIGGER time_out BEFORE UPDATE ON directory.entry
-                    FOR EACH ROW WHEN (NEW.key = 'b') EXECUTE FUNCTION directory.time_out()""");
+                CREATE FUNCTION directory.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE %s; END';
+                CREATE TRIGGER fail BEFORE UPDATE ON directory.entry
+                    FOR EACH ROW WHEN (NEW.key = 'b') EXECUTE FUNCTION directory.fail()""".formatted(error));
 
         assertThat(rewind("ada/", moment).skipped()).isEqualTo(1);
         assertThat(tree()).containsOnlyKeys("a", "b2", "c");
