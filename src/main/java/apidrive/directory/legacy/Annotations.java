@@ -196,6 +196,7 @@ public final class Annotations {
         if (json.length > MAX_ATTRIBUTE_BYTES) {
             throw MALFORMED.because("the attributes have at most " + MAX_ATTRIBUTE_BYTES + " bytes as JSON");
         }
+        Format.JSON.readDocument(json);  // refuses what only the writer accepts, such as half a surrogate pair
         return attributes.isEmpty() ? null : new String(json, UTF_8);
     }
 }
