@@ -187,9 +187,11 @@ public final class Change {
 
     /** Deletes a folder that is {@linkplain EntryRows#isEmpty empty}. */
     void deleteEmptyFolder(ChangeTarget folder) throws SQLException {
-        LockedPath nameless = lock(folder.path().asFile());
-        if (nameless.found().exists()) {
-            delete(nameless);
+        if (folder.path().keys().size() < FilePath.MAX_NAMES) {  // the nameless file counts as one more
+            LockedPath nameless = lock(folder.path().asFile());
+            if (nameless.found().exists()) {
+                delete(nameless);
+            }
         }
         EntryRows.delete(connection(), folder.space(), List.of(folder.entry()), now());
     }

@@ -232,6 +232,14 @@ class DirectoryTest {
     }
 
     @Test
+    void deletes_an_empty_folder_at_the_greatest_depth() {
+        FilePath deepest = file("d/".repeat(FilePath.MAX_NAMES));
+        directory.createFolder(deepest, CALLER);
+
+        assertThat(outcome(() -> directory.delete(deepest, CALLER, Precondition.NONE, false))).isEqualTo("done");
+    }
+
+    @Test
     void a_path_has_at_most_4096_bytes_without_its_last_slash() {
         for (String name : List.of("1234", "1234/", "éé")) {
             assertThat(outcome(() -> put(LONG + name, "x"))).isEqualTo("done");
