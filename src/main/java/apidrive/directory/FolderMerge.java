@@ -36,10 +36,12 @@ final class FolderMerge {
                  WHERE space = ? AND parent = ?
                    AND (SELECT entry FROM directory.entry
                          WHERE space = child.space AND parent = ? AND key = child.key) IS NULL),
-            saved AS (%s)
-            UPDATE directory.entry
-               SET parent = ?, moved_at = now(), placed_at = GREATEST(?::timestamptz, placed_at, created_at)
-             WHERE space = ? AND entry = ANY (ARRAY(SELECT entry FROM leaving))""".formatted(Places.SAVE);
+            saved AS (%s),
+            moved AS (
+                UPDATE directory.entry
+                   SET parent = ?, moved_at = now(), placed_at = GREATEST(?::timestamptz, placed_at, created_at)
+                 WHERE space = ? AND entry = ANY (ARRAY(SELECT entry FROM leaving)))
+            SELECT COALESCE(sum(%s), 0) FROM leaving""".formatted(Places.SAVE, RowUsage.PLACE_BYTES);
     private static final String NEXT_CHILD =
             "SELECT entry, key FROM directory.entry WHERE space = ? AND parent = ? AND key > ? ORDER BY key LIMIT 1";
 
@@ -63,9 +65,11 @@ final class FolderMerge {
         int space = present.space();
         present.require(Right.ADD);
         change.requireUnlocked(space, present.path());
-        int moved = Sql.run(connection, MOVE_CHILDREN, space, deleted, present.last(), change.now(), present.last(),
-                change.now(), space);
-        change.rows().add(present.path().isPublic() ? 0 : moved + 1);  // their earlier places
+        long placeBytes = Sql.first(connection, MOVE_CHILDREN, row -> row.getLong(1), space, deleted, present.last(),
+                change.now(), present.last(), change.now(), space).orElseThrow();
+        change.rows().addRewritten(placeBytes);  // the entries themselves are about as large
+        change.rows().addText(present.path().isPublic() ? 0 : placeBytes);
+        change.rows().addPlace(present.path());  // of the deleted folder
         change.log(Action.RESTORE, EntryPath.of(present));
         Optional<Child> child = childAfter(connection, space, deleted, "");
         while (child.isPresent()) {

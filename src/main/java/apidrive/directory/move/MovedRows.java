@@ -1,6 +1,5 @@
 package apidrive.directory.move;
 
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.Change;
 import apidrive.directory.RowUsage;
 
 /** Writes the contents, entries, versions and properties of a {@link MovedTree} into its target. */
@@ -74,15 +72,12 @@ final class MovedRows {
 
     /** Throws QUOTA_EXCEEDED if the target has no room for the rows. */
     static void write(MovedTree tree) throws SQLException {
-        Change target = tree.target();
-        Connection connection = target.connection();
-        target.rows().requireRoom(connection, tree.folder().path().space(), target.caller(), 0,
-                Sql.first(connection, ROW_BYTES, row -> row.getLong(1), tree.values()).orElseThrow());
+        tree.requireRoom(ROW_BYTES);
         addContents(tree);
         if (tree.hasReturning()) {
             ReturningEntries.prepare(tree);
         }
-        Sql.run(connection, WRITE, tree.values());
+        Sql.run(tree.target().connection(), WRITE, tree.values());
     }
 
     private static void addContents(MovedTree tree) throws SQLException {

@@ -4,16 +4,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.RowUsage;
 import apidrive.directory.history.Places;
 
 /** Prepares the rows in the trash of the target that the returning entries of a {@link MovedTree} use again. */
 final class ReturningEntries {
-    private static final int ROWS = 2;  // of an entry that is taken out of its folder: place and trash
     /**
      * An entry that returns to another place waits at the top of the trash, so that no two have one key meanwhile. An
      * entry that does not return with its folder stays there, as an item of its own.
      */
-    private static final String TAKE_APART = MovedTree.WITH_MOVED + """
+    private static final String WITH_LEAVING = MovedTree.WITH_MOVED + """
             , staying AS MATERIALIZED (
                 SELECT child.* FROM moved AS folder, LATERAL (
                        SELECT * FROM directory.entry
@@ -26,8 +26,20 @@ final class ReturningEntries {
                  UNION ALL
                 SELECT found.* FROM moved, LATERAL (
                        SELECT * FROM directory.entry WHERE space = target AND entry = moved.entry LIMIT 1) AS found
-                 WHERE is_returning AND (found.parent, found.key) <> (moved.parent, moved.key)),
-            saved AS (%s),
+                 WHERE is_returning AND (found.parent, found.key) <> (moved.parent, moved.key))
+            """;
+    /** Each item of the trash has its whole path, so the rows can be far larger than those of the moved tree. */
+    private static final String ROW_BYTES = WITH_LEAVING + """
+            SELECT COALESCE(sum(bytes), 0) FROM (
+                SELECT %s FROM leaving
+                 UNION ALL
+                SELECT children * (%d + octet_length(path)) + key_bytes
+                  FROM (SELECT space, parent, count(*) AS children, sum(octet_length(key)) AS key_bytes
+                          FROM staying GROUP BY space, parent) AS folder,
+                       directory.locate(space, parent)) AS added (bytes)"""
+            .formatted(RowUsage.PLACE_BYTES, RowUsage.ROW_BYTES);
+    private static final String TAKE_APART = WITH_LEAVING + """
+            , saved AS (%s),
             items AS (
                 INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, is_partial, is_moved, group_id)
                 SELECT space, entry, located.path, item.* FROM staying, directory.locate(space, entry) AS located,
@@ -62,9 +74,11 @@ final class ReturningEntries {
     private ReturningEntries() {
     }
 
+    /** Throws QUOTA_EXCEEDED if the target has no room for the rows. */
     static void prepare(MovedTree tree) throws SQLException {
         Connection connection = tree.target().connection();
-        tree.target().rows().add(ROWS * Sql.run(connection, TAKE_APART, tree.values(tree.target().now())));
+        tree.requireRoom(ROW_BYTES);
+        Sql.run(connection, TAKE_APART, tree.values(tree.target().now()));
         for (String table : new String[] {"trash", "right", "dead_properties"}) {
             Sql.run(connection, DELETE_ATTACHED.formatted(table), tree.values());
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.FixedClient;
@@ -80,6 +81,23 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         assertThat(client.serve(refusedMove)).matches(QUOTA_EXCEEDED::matches);
         assertThat(client.serve(refusedMove)).hasMessageContaining("many large changes");
+    }
+
+    @Test
+    void a_returning_folder_needs_room_for_the_paths_of_all_that_it_leaves_in_the_trash() {
+        String deep = "f/" + ("x".repeat(1_000) + "/").repeat(4);
+        List<String> leaves = IntStream.range(0, 100).mapToObj(number -> deep + number + "/").toList();
+        leaves.forEach(leaf -> directory.createFolder(path("ada/" + leaf), ada));
+        move(ADMINISTRATOR, "ada/f/", "bob/f/");
+        leaves.forEach(leaf -> trash.add(path("bob/" + leaf), bob, NONE));
+        String leaveRoom = """
+                UPDATE directory.row_usage SET added = 0, counted = row_limit - ?
+                  FROM directory.space WHERE space.space = row_usage.space AND name = 'ada'""";
+
+        database.update(leaveRoom, 400_000);
+        assertThatThrownBy(() -> move(ADMINISTRATOR, "bob/f/", "ada/f/")).matches(QUOTA_EXCEEDED::matches);
+        database.update(leaveRoom, 800_000);
+        move(ADMINISTRATOR, "bob/f/", "ada/f/");
     }
 
     @Test

@@ -36,6 +36,18 @@ class TrashTest extends RowsOnly {
     }
 
     @Test
+    void a_merge_counts_the_names_of_the_places_that_its_entries_leave() {
+        IntStream.range(0, 200).forEach(n -> directory.createFolder(path("ada/f/" + n + "x".repeat(999) + "/"), ada));
+        trash.add(path("ada/f/"), ada, NONE);
+        directory.createFolder(path("ada/f/"), ada);
+        database.execute("UPDATE directory.row_usage SET added = 0");
+
+        trash.restore("ada", items(ada).get(0).number(), ada);
+
+        assertThat(database.number("SELECT sum(added) FROM directory.row_usage")).isGreaterThan(400_000);
+    }
+
+    @Test
     void a_group_comes_back_with_its_folder_except_where_names_are_taken() {
         List<String> files = IntStream.range(0, 60).mapToObj(number -> "ada/f/sub/" + number).toList();
         files.forEach(file -> put(ada, file, 1));
