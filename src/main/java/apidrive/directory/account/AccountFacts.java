@@ -36,10 +36,10 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
             ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
                    WHERE group_id = me.account AND role = '%1$s' ORDER BY name) AS %1$ss""";
     private static final String FIND = """
-            SELECT account, quota, directory.used_outside(account) + COALESCE(used, (
+            SELECT account, quota, LEAST(9e18, directory.used_outside(account)::numeric + COALESCE(used, (
                        SELECT bytes FROM directory.total WHERE space = own.space AND entry = (
                            SELECT entry FROM directory.entry
-                            WHERE space = own.space AND parent IS NULL AND key = '/')), 0),
+                            WHERE space = own.space AND parent IS NULL AND key = '/')), 0))::bigint,
                    GREATEST((SELECT max(at) FROM directory.audit
                               WHERE actor = me.name COLLATE "default" AND at >= me.created_at AND NOT is_group
                                 AND action IN ('sign-in', 'set-password') AND outcome = '%s'),
