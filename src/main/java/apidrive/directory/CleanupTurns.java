@@ -2,12 +2,16 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.history.Quota;
 
 /**
@@ -15,6 +19,8 @@ import apidrive.directory.history.Quota;
  * large deletion, nor a locked space, nor a batch that always fails holds up the others. For one thread.
  */
 public final class CleanupTurns {
+    private static final Duration REST_AFTER_FAILURE = Duration.ofMinutes(1);
+
     /** A space, and in a public space the id of an owner. Otherwise {@code owner} is null. */
     public record Turn(int space, String name, String owner) {
     }
@@ -29,6 +35,7 @@ public final class CleanupTurns {
     private final String due;
     private final Batch batch;
     private final Deque<Turn> round = new ArrayDeque<>();
+    private final Map<Turn, Instant> failedAt = new HashMap<>();
 
     /** {@code due} is a query with the time as its parameter, and a row for each {@link Turn} that has work. */
     public CleanupTurns(Database database, String due, Batch batch) {
@@ -37,17 +44,27 @@ public final class CleanupTurns {
         this.batch = batch;
     }
 
-    /** Runs the next turn in one transaction; returns false if nothing is due. */
+    /** Runs the next turn in one transaction; returns false if nothing is due. A failed turn rests a minute. */
     public boolean runNext(Instant now) {
         if (round.isEmpty()) {
             round.addAll(database.inTransactionByIndex(connection -> Sql.rows(connection, due,
                     row -> new Turn(row.getInt(1), row.getString(2), row.getString(3)), now)));
+            failedAt.values().removeIf(at -> Duration.between(at, now).abs().compareTo(REST_AFTER_FAILURE) > 0);
+            round.removeAll(failedAt.keySet());
         }
         if (round.isEmpty()) {
             return false;
         }
         Turn turn = round.remove();
-        runUnlessLocked(database, turn.name(), connection -> batch.delete(connection, turn, now));
+        long start = System.nanoTime();
+        try {
+            runUnlessLocked(database, turn.name(), connection -> batch.delete(connection, turn, now));
+        } catch (SqlFailure e) {
+            if (e.is(SqlFailure.QUERY_CANCELED) || !e.isOutage() && !e.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
+                failedAt.put(turn, now.plusNanos(System.nanoTime() - start));
+            }
+            throw e;
+        }
         return true;
     }
 

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
@@ -102,6 +104,11 @@ public final class FileRows {
     /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
             SELECT content FROM directory.content WHERE space = ? AND content = ANY (?) ORDER BY content FOR UPDATE""";
+
+    /** A content can have 10,000 parts, so the pins of a whole batch may not fit into memory. */
+    private static final String WITH_MANY_PARTS = """
+            SELECT id FROM unnest(?::uuid[]) AS given (id)
+             WHERE (SELECT max(number) FROM directory.part WHERE space = ? AND content = id) > 10""";
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -218,6 +225,21 @@ public final class FileRows {
      */
     public static Deleted release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
+        List<UUID> large = contents.size() < 2 ? List.of() : Sql.rows(connection, WITH_MANY_PARTS, FileRows::content,
+                connection.createArrayOf("uuid", contents.toArray()), space);
+        Set<UUID> alone = new TreeSet<>(large);
+        Deleted sum = releaseTogether(connection, space,
+                contents.stream().filter(content -> !alone.contains(content)).toList(), releaseAt);
+        for (UUID content : alone) {
+            Deleted more = releaseTogether(connection, space, List.of(content), releaseAt);
+            sum = new Deleted(sum.rows() + more.rows(), sum.bytes() + more.bytes());
+        }
+        return new Deleted(contents.size() + sum.rows(), sum.bytes());
+    }
+
+    /** The result counts contents and parts, but no versions. */
+    private static Deleted releaseTogether(Connection connection, int space, List<UUID> contents, Instant releaseAt)
+            throws SQLException {
         if (contents.isEmpty()) {
             return new Deleted(0, 0);
         }
@@ -233,8 +255,7 @@ public final class FileRows {
         }
         PieceSets.retire(connection, space, pins.stream().map(PendingReleases.Deleted::pin).toList(), releaseAt);
         PendingReleases.addUnlessShared(connection, pins, releaseAt);
-        return new Deleted(contents.size() + released.size(),
-                released.values().stream().mapToLong(Long::longValue).sum());
+        return new Deleted(released.size(), released.values().stream().mapToLong(Long::longValue).sum());
     }
 
     /** Returns the pins to release. Puts the bytes that each content and part frees into {@code freed}. */

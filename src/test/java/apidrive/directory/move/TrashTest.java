@@ -6,12 +6,16 @@ import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.directory.CleanupTurns;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Trash;
 import org.junit.jupiter.api.Test;
@@ -45,6 +49,40 @@ class TrashTest extends RowsOnly {
         trash.restore("ada", items(ada).get(0).number(), ada);
 
         assertThat(database.number("SELECT sum(added) FROM directory.row_usage")).isGreaterThan(400_000);
+    }
+
+    @Test
+    void the_parts_of_many_large_files_are_not_all_in_memory_at_once() {
+        IntStream.range(0, 5)
+                .forEach(n -> directory.put(path("ada/f/" + n), ada, NONE, draft(1, Optional.of("a-50"))));
+        put(ada, "ada/f/small", 1);
+        database.execute("""
+                INSERT INTO directory.part (space, pin, content, number, root, size, aes_key, deflated, md5, sha256,
+                                            checksum, stored_at)
+                SELECT space, gen_random_uuid(), content, generate_series(1, 50), root, 0, aes_key, false,
+                       substr(root, 1, 16), root, '{}', now()
+                  FROM directory.content WHERE multipart_tag IS NOT NULL;
+                CREATE FUNCTION directory.few() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN ASSERT (SELECT count(*) FROM gone) <= 50; RETURN NULL; END';
+                CREATE TRIGGER few AFTER DELETE ON directory.part REFERENCING OLD TABLE AS gone
+                    EXECUTE FUNCTION directory.few()""");
+
+        empty("ada");
+
+        assertThat(database.number("SELECT count(*) FROM directory.pending_release")).isEqualTo(5 * 51 + 1);
+        assertExactCounters();
+    }
+
+    @Test
+    void a_space_whose_cleanup_fails_is_left_out_for_a_minute() {
+        CleanupTurns turns = new CleanupTurns(runner, "SELECT 1, 'ada', NULL, ?::timestamptz", (same, turn, time) -> {
+            throw new SQLException("always");
+        });
+        Instant now = Instant.now();
+
+        assertThatThrownBy(() -> turns.runNext(now)).hasMessage("always");
+        assertThat(turns.runNext(now.plusSeconds(59))).isFalse();
+        assertThatThrownBy(() -> turns.runNext(now.plusSeconds(120))).hasMessage("always");
     }
 
     @Test
