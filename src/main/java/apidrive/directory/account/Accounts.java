@@ -257,6 +257,9 @@ public final class Accounts {
         if (isDisabled || account.isAdministrator() && !isAdministrator) {
             Suspension.ofLostRights(connection, account.id(), actor);
         }
+        if (account.isAdministrator() && !isAdministrator) {
+            Suspension.showRolesGivenBy(connection, account.id());
+        }
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id(), Optional.empty());
             Shares.deleteAnonymous(connection, account.id());

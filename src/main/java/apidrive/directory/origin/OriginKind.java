@@ -65,6 +65,6 @@ public enum OriginKind {
 
     /** Whether a change by another account leaves the earlier one some control, as over the server behind a store. */
     boolean hasSeveralOrigins() {
-        return this == STORE || this == ACCOUNT || this == OBJECT_LOCK || this == ROLE;
+        return this == STORE || this == ACCOUNT || this == OBJECT_LOCK || this == ROLE || this == MEMBER;
     }
 }

@@ -97,9 +97,21 @@ public final class Origins {
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name)
-            SELECT ?, ?, ?::integer, account, actor, client, needs_review AND ?, credential, credential_kind,
-                   credential_name
-              FROM directory.origin WHERE provider = ?""";
+            SELECT given.*, heir.account, actor, client,
+                   needs_review AND is_last AND given.kind <> 'administrator',
+                   CASE WHEN is_last THEN credential END, credential_kind, credential_name
+              FROM (SELECT ?::text, ?::uuid, ?::integer) AS given (kind, target, space), directory.origin, LATERAL (
+                   SELECT origin.account, true
+                    UNION ALL
+                   SELECT account, false FROM directory.provider JOIN directory.account AS sponsor
+                       ON sponsor.name = ANY (provider.sponsors)
+                    WHERE id = origin.provider AND account IS DISTINCT FROM origin.account AND is_administrator
+                      AND NOT is_disabled AND given.kind <> 'administrator') AS heir (account, is_last)
+             WHERE provider = ? AND NOT EXISTS (
+                   SELECT FROM directory.origin AS same
+                    WHERE (same.kind, same.target) = (given.kind, given.target)
+                      AND (same.space, same.account, same.needs_review)
+                          IS NOT DISTINCT FROM (given.space, heir.account, origin.needs_review AND is_last))""";
 
     /** Identifies a thing. {@code space} is the number of the space that it belongs to. */
     public record Target(OriginKind kind, UUID id, Optional<Integer> space) {
@@ -192,13 +204,14 @@ public final class Origins {
     }
 
     /**
-     * Records what an identity provider has done to an account as the act of its last change. While the provider
-     * waits for a review, no account answers for that, so it waits too. Sponsors cover the administrators.
+     * Records what an identity provider has done to an account as the act of each administrator who has changed the
+     * provider. While that waits for a review, the act waits too. Sponsors cover the administrators that it appoints.
      */
     public static void inherit(Connection connection, Target target, UUID provider) throws SQLException {
-        delete(connection, target);
-        Sql.run(connection, INHERIT, target.kind().text(), target.id(), target.space().orElse(null),
-                target.kind() != OriginKind.ADMINISTRATOR, provider);
+        if (!target.kind().hasSeveralOrigins()) {
+            delete(connection, target);
+        }
+        Sql.run(connection, INHERIT, target.kind().text(), target.id(), target.space().orElse(null), provider);
     }
 
     /**

@@ -55,7 +55,7 @@ public final class Suspension {
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
                                           credential_kind, credential_name, created_at, saved, first_space)
-            SELECT DISTINCT ON (new_kind, target, space, heir.account)
+            SELECT DISTINCT ON (new_kind, target, space, heir.account, first_space)
                    new_kind, target, space, heir.account, heir.credential, actor, client, false, credential_kind,
                    credential_name, origin.created_at, saved, first_space
               FROM directory.origin JOIN directory.account AS me USING (account), LATERAL (
@@ -73,7 +73,8 @@ public final class Suspension {
              WHERE me.account = ? AND NOT needs_review AND heir.account <> target AND %s AND NOT %s AND NOT EXISTS (
                    SELECT FROM directory.origin AS same
                     WHERE (same.kind, same.target, same.space, same.account)
-                          = (new_kind, origin.target, origin.space, heir.account))"""
+                          = (new_kind, origin.target, origin.space, heir.account)
+                      AND (origin.first_space IS NULL OR same.first_space = origin.first_space))"""
             .formatted(IS_OF_GROUP, Origins.MANAGES);
     /**
      * A running reset of an heir sees no origin that it is just inheriting. This lock makes it wait, or waits for it.
@@ -95,6 +96,14 @@ public final class Suspension {
                 SELECT FROM directory.origin AS given
                  WHERE given.kind = 'member' AND given.needs_review AND given.person = me.account
                    AND given.space IN (origin.space, origin.first_space))""".formatted(Origins.MANAGES));
+    private static final String SHOW_ROLES = """
+            INSERT INTO directory.origin (kind, target, space, actor, client, needs_review, credential_kind,
+                                          credential_name, created_at)
+            SELECT 'member', target, space, actor, client, true, credential_kind, credential_name, created_at
+              FROM directory.origin WHERE account = ? AND kind = 'role' AND NOT EXISTS (
+                   SELECT FROM directory.origin AS shown
+                    WHERE (shown.kind, shown.target, shown.space) = ('member', origin.target, origin.space)
+                      AND shown.account IS NULL AND shown.needs_review)""";
     private static final String LOCK_PEOPLE = """
             SELECT person, space FROM directory.origin JOIN directory.account ON account.account = person
              WHERE number = ANY (?) ORDER BY person FOR NO KEY UPDATE OF account""";
@@ -110,9 +119,9 @@ public final class Suspension {
             UPDATE directory.origin SET needs_review = true, account = NULL
              WHERE kind = 'administrator' AND person = ?""";
     /** Goes by name, so it also works if an intruder has deleted the sponsor, which then inherits no origins. */
-    private static final String MARK_LEFT_BEHIND = """
+    private static final String MARK_LEFT_SHARES = """
             UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
-             WHERE me.account = origin.account AND kind IN ('share', 'member') AND NOT needs_review AND %s
+             WHERE me.account = origin.account AND kind = 'share' AND NOT needs_review AND %s
                AND (SELECT name FROM directory.account WHERE account = ?) = ANY (me.sponsors)
             RETURNING number, kind""".formatted(IS_LOST);
     private static final String MARK_PROVIDERS = """
@@ -174,7 +183,7 @@ public final class Suspension {
                 Sql.run(connection, HAND_OVER, appointee);
             }
         } while (!demoted.isEmpty());
-        suspend(connection, MARK_LEFT_BEHIND, account);
+        suspend(connection, MARK_LEFT_SHARES, account);
     }
 
     /**
@@ -221,10 +230,18 @@ public final class Suspension {
         if (Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
                 space.orElse(null), account) > 0) {
             Sql.run(connection, LOCK_HEIRS, account);
-            suspend(connection, MARK_UNREVIEWED, account);  // again, for a reset that has ended meanwhile
         }
+        suspend(connection, MARK_UNREVIEWED, account);  // again, for a reset that has ended meanwhile
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
+    }
+
+    /**
+     * Shows the remaining administrators the roles that a former one has given as a manager. An administrator leaves
+     * a group without passing them on, so two accomplices could otherwise end up answering only for each other.
+     */
+    public static void showRolesGivenBy(Connection connection, UUID formerAdministrator) throws SQLException {
+        Sql.run(connection, SHOW_ROLES, formerAdministrator);
     }
 
     /** Suspends what a person has set up in a group that it has just lost, because an intruder may control it. */

@@ -347,8 +347,9 @@ class GroupsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_reset_shows_the_member_of_an_appointee_who_has_resigned(boolean isRobbedCreatedAgain) {
+    @ValueSource(strings = {"nothing", "deletes its sponsor", "joins again"})
+    void a_reset_shows_the_member_of_an_appointee_who_has_resigned(String lastAct) {
+        boolean isRobbedCreatedAgain = lastAct.startsWith("deletes");
         SyncApp robbed = newAdministrator();
         SyncApp appointee = SyncApp.invite(admin, "appointee");
         SyncApp hidden = SyncApp.invite(admin, "hidden");
@@ -358,12 +359,26 @@ class GroupsTest {
         robbed.browser().delete(member(appointee)).is(204);
         if (isRobbedCreatedAgain) {
             appointee.browser().delete("/api/admin/accounts/" + robbed.name()).is(204);
+        } else if (lastAct.equals("joins again")) {
+            setRole(hidden, appointee, "manager").is(204);
         }
         appointee.browser().ok("PUT", "/api/admin/accounts/" + appointee.name(), "IsAdministrator", false);
         if (isRobbedCreatedAgain) {
             admin.ok("POST", "/api/admin/accounts", "Name", robbed.name(), "IsAdministrator", true);
         }
         admin.ok("POST", "/api/admin/accounts/" + robbed.name() + "/password-link?lockOut=true");
+
+        removeInReview(reset(robbed), hidden);
+
+        assertThat(hidden.browser().status("GET", file)).isEqualTo(404);
+    }
+
+    @Test
+    void a_promotion_by_another_administrator_hides_no_member() {
+        SyncApp robbed = newAdministrator();
+        SyncApp hidden = SyncApp.invite(admin, "hidden");
+        setRole(robbed, hidden, "viewer").is(204);
+        appointManager(newAdministrator(), hidden);
 
         removeInReview(reset(robbed), hidden);
 

@@ -682,6 +682,19 @@ class ProviderAccountsTest {
         }
     }
 
+    @Test
+    void a_reset_shows_the_members_of_a_provider_that_another_administrator_has_changed_since() {
+        Audit.Actor robbed = localAdministrator("robbed", OPERATOR);
+        new ProviderGroups(runner).map(OIDC, "thieves", Optional.of("board"), robbed);
+        new ProviderGroups(runner).map(OIDC, "other", Optional.empty(), root);
+        admit("1", "eve", "thieves");
+
+        passwords.links().create("robbed", true, root);
+
+        assertThat(database.texts("SELECT kind FROM directory.origin WHERE needs_review AND person = '%s'"
+                .formatted(accounts.get("eve").id()))).contains("member", "account");
+    }
+
     private void addOlderSessions(String name, int count) {
         database.update("""
                 INSERT INTO directory.session (id, hash, kind, account, name, client, user_agent, created_at, max_idle,
