@@ -102,12 +102,15 @@ public final class Resources {
         }
     }
 
-    /** Visits the entries with these numbers that the caller may see, in order, while no transaction is open. */
+    /**
+     * Visits the entries with these numbers that the caller may see, in order, while no transaction is open. They come
+     * without their locks: any account can share a thousand folders with the caller, each below a hundred locks.
+     */
     public void forEachById(List<Long> ids, Caller caller, Visitor visitor) throws IOException {
         for (List<Long> batch : Lists.partition(ids, PathDetails.BATCH)) {
             for (PathDetails found : database.inSnapshot(connection ->
                     PathDetails.findByIds(connection, batch, caller))) {
-                visitor.visit(resource(found));
+                visitor.visit(resource(found, List.of()));
             }
         }
     }
@@ -158,8 +161,12 @@ public final class Resources {
 
     private Resource resource(PathDetails details) {
         Found found = details.state().found();
-        List<Lock> locks = !details.state().hasLocks() ? List.of()
-                : database.inSnapshot(connection -> LockRows.covering(connection, found.space(), found.path()));
+        return resource(details, !details.state().hasLocks() ? List.of()
+                : database.inSnapshot(connection -> LockRows.covering(connection, found.space(), found.path())));
+    }
+
+    private static Resource resource(PathDetails details, List<Lock> locks) {
+        Found found = details.state().found();
         return new Resource(found.path(), found.last(), found.rights(), details.createdAt(), details.state().version(),
                 FileRows.metadata(details.properties()), locks, details.shownTotal(), details.isCurrent(), false);
     }
