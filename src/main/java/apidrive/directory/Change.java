@@ -230,7 +230,7 @@ public final class Change {
      */
     public void leaveInTrash(ChangeTarget source) throws SQLException {
         moveToTrash(source, null, true);
-        Renames.endShares(connection(), source.space(), source.entry());
+        rows.addRewrittenRows(Renames.endShares(connection(), source.space(), source.entry()));
     }
 
     /**

@@ -89,7 +89,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
             change.log(List.of(Event.of(Action.MOVE, document).from(EntryPath.of(folder, backupKey, file)),
                     Event.of(Action.COPY, backup).from(document)));
         } else {
-            Renames.takeBack(connection, folder.space(), file);
+            change.rows().addRewrittenRows(Renames.takeBack(connection, folder.space(), file));
             change.addUsed(Quota.usedBy(connection, folder.space(), file));
         }
         return Optional.of(new WrittenVersion(replace(target, file, old), true, document));

@@ -60,6 +60,7 @@ public final class RowCountJob implements Job {
                              FROM directory.lifecycle_rule
                  UNION ALL SELECT space, 0 FROM directory.right
                  UNION ALL SELECT space, COALESCE(octet_length(secret), 0) FROM directory.share
+                 UNION ALL SELECT space, 0 FROM directory.origin WHERE kind = 'share'
                  UNION ALL SELECT space, octet_length(name) FROM directory.bucket_name
                  UNION ALL SELECT space, COALESCE(octet_length(policy), 0) FROM directory.open_bucket
                  UNION ALL SELECT space, octet_length(key) FROM directory.bucket_grant

@@ -8,16 +8,19 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.RowUsage;
 import apidrive.directory.Spaces;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -46,11 +49,16 @@ public final class Members {
     private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofMillis(400));
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
 
+    private static final String NOTED_SHARES = """
+            SELECT sum((SELECT count(*) FROM directory.share WHERE subject = 'account ' || team))
+              FROM unnest(?::uuid[]) AS team""";
+
     /** A person in a group. */
     public record Member(String name, String displayName, GroupRole role, boolean isDisabled) {
     }
 
     private final Database database;
+    private final WriteBudget writeBudget = new WriteBudget();
 
     public Members(Database database) {
         this.database = database;
@@ -145,6 +153,15 @@ public final class Members {
                 group.name() + " " + member.name() + role.map(given -> " " + given.text()).orElse(""));
     }
 
+    /**
+     * Returns the bytes that the change of one member in each of these groups writes. A trigger marks each entry that
+     * is shared with the group as changed.
+     */
+    public static long writtenBytes(Connection connection, List<UUID> groups) throws SQLException {
+        return RowUsage.ROW_BYTES * Sql.first(connection, NOTED_SHARES, row -> row.getLong(1),
+                Sql.array(connection, "uuid", groups, id -> id)).orElseThrow();
+    }
+
     /** A lower role keeps its origins: an intruder could otherwise hide a member from the reset by lowering it. */
     private static void recordOrigin(Connection connection, Optional<Integer> space, UUID member,
             Optional<GroupRole> old, Optional<GroupRole> role, Audit.Actor actor) throws SQLException {
@@ -164,7 +181,8 @@ public final class Members {
      * manager's transaction has no priority: a stolen session could otherwise cancel the reset of its account.
      */
     private void manage(String groupName, Audit.Actor actor, Database.Step change) {
-        database.autocommit(connection -> require(connection, groupName, actor, GroupRole.MANAGER));
+        long bytes = database.autocommit(connection ->
+                writtenBytes(connection, List.of(require(connection, groupName, actor, GroupRole.MANAGER).id())));
         Database.Step step = connection -> {
             Accounts.lock(connection, groupName);
             Account group = require(connection, groupName, actor, GroupRole.MANAGER);
@@ -177,6 +195,8 @@ public final class Members {
         if (actor.isAdministrator()) {
             PriorityTransaction.ofAdministrator(database).run(step);
         } else {
+            writeBudget.await(actor.name());
+            writeBudget.add(actor.name(), bytes);
             database.run(step);
         }
     }

@@ -44,7 +44,7 @@ public final class Fold {
              WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.changed_entry WHERE space = ? LIMIT ?))
             RETURNING entry""";
     private static final String PUT_BACK =
-            "INSERT INTO directory.changed_entry (space, entry) SELECT ?, unnest(?::bigint[])";
+            "INSERT INTO directory.changed_entry (space, entry) SELECT DISTINCT ?, unnest(?::bigint[])";
     private static final String SET_POSITIONS = """
             UPDATE directory.change SET position = head + step, files = counted
               FROM (SELECT COALESCE(max(position), 0) AS head FROM directory.change WHERE space = ?) AS last,

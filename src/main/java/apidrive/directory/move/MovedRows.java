@@ -34,9 +34,8 @@ final class MovedRows {
                        (SELECT %1$d + pg_column_size(properties) FROM directory.dead_properties
                          WHERE space = source AND entry = old), 0) FROM entries
                  UNION ALL
-                SELECT %1$d + octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
-                       + pg_column_size(s3_tags) FROM versions) AS added (bytes)"""
-            .formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES);
+                SELECT %3$s FROM versions) AS added (bytes)"""
+            .formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES, RowUsage.VERSION_BYTES);
     /**
      * One statement, because the versions depend on the entries as they were. Object lock does not go along: only the
      * owner of the target may turn it on there.

@@ -58,18 +58,21 @@ final class ReturningEntries {
                AND entry = ANY (ARRAY(SELECT entry FROM moved WHERE is_returning))""";
     /** The last version that a returning file had may have been replaced or touched since. */
     private static final String UPDATE_LAST_VERSIONS = MovedTree.WITH_MOVED + """
-            UPDATE directory.version
-               SET (media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags, replaced_at,
-                    retired_at) = (
-                   SELECT media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags, replaced_at,
-                          retired_at
-                     FROM directory.version AS original
-                    WHERE space = (SELECT source FROM given)
-                      AND entry = version.entry AND original.version = version.version)
-             WHERE ctid = ANY (ARRAY(
-                   SELECT (SELECT ctid FROM directory.version
-                            WHERE space = target AND entry = moved.entry ORDER BY version DESC LIMIT 1)
-                     FROM moved WHERE is_returning AND right(key, 1) <> '/'))""";
+            , updated AS (
+                UPDATE directory.version
+                   SET (media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags, replaced_at,
+                        retired_at) = (
+                       SELECT media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags,
+                              replaced_at, retired_at
+                         FROM directory.version AS original
+                        WHERE space = (SELECT source FROM given)
+                          AND entry = version.entry AND original.version = version.version)
+                 WHERE ctid = ANY (ARRAY(
+                       SELECT (SELECT ctid FROM directory.version
+                                WHERE space = target AND entry = moved.entry ORDER BY version DESC LIMIT 1)
+                         FROM moved WHERE is_returning AND right(key, 1) <> '/'))
+                RETURNING %s AS bytes)
+            SELECT sum(bytes) FROM updated""".formatted(RowUsage.VERSION_BYTES);
 
     private ReturningEntries() {
     }
@@ -82,6 +85,7 @@ final class ReturningEntries {
         for (String table : new String[] {"trash", "right", "dead_properties"}) {
             Sql.run(connection, DELETE_ATTACHED.formatted(table), tree.values());
         }
-        Sql.run(connection, UPDATE_LAST_VERSIONS, tree.values());
+        tree.target().rows().addRewritten(
+                Sql.first(connection, UPDATE_LAST_VERSIONS, row -> row.getLong(1), tree.values()).orElseThrow());
     }
 }

@@ -25,7 +25,7 @@ public final class SharedContents {
                           inline
                      FROM directory.content WHERE space = ? AND content = pin FOR SHARE) AS found
                 ON CONFLICT DO NOTHING
-            RETURNING content, size""";
+            RETURNING content, size, COALESCE(octet_length(inline), 0)""";
     private static final String COPY_PARTS = """
             INSERT INTO directory.part (space, pin, content, number, root, size, aes_key, deflated, md5, sha256,
                                        checksum, stored_at)
@@ -39,7 +39,7 @@ public final class SharedContents {
                    SELECT DISTINCT unnest(target.earlier_copies || source.earlier_copies || source.copies))
               FROM directory.space AS source WHERE target.space = ? AND source.space = ?""";
 
-    private record Added(UUID content, long size) {
+    private record Added(UUID content, long size, int inlineBytes) {
     }
 
     private SharedContents() {
@@ -48,7 +48,8 @@ public final class SharedContents {
     /** Adds those of the contents that the space {@code to} lacks, and counts them in {@code target}. */
     static void add(Change target, int from, int to, Collection<UUID> contents) throws SQLException {
         Connection connection = target.connection();
-        List<Added> added = Sql.rows(connection, COPY, row -> new Added(row.getObject(1, UUID.class), row.getLong(2)),
+        List<Added> added = Sql.rows(connection, COPY,
+                row -> new Added(row.getObject(1, UUID.class), row.getLong(2), row.getInt(3)),
                 to, connection.createArrayOf("uuid", contents.toArray()), from);
         if (added.isEmpty()) {
             return;
@@ -56,6 +57,7 @@ public final class SharedContents {
         Array ids = Sql.array(connection, "uuid", added, Added::content);
         int parts = Sql.run(connection, COPY_PARTS, to, ids, from);
         target.rows().add(added.size() + parts + PieceSets.share(connection, from, to, ids));
+        target.rows().addRewritten(added.stream().mapToLong(Added::inlineBytes).sum());
         target.addStored(added.stream().mapToLong(Added::size).sum());
         noteCopies(connection, from, to);
     }

@@ -54,6 +54,9 @@ public final class Reviews {
     private static final String PEOPLE = "SELECT person FROM directory.origin WHERE number = ANY (?)";
     private static final String SHARES =
             "SELECT share FROM directory.origin WHERE number = ANY (?) AND kind = 'share'";
+    private static final String GROUPS = """
+            SELECT space.account FROM directory.origin JOIN directory.space USING (space)
+             WHERE number = ANY (?) AND kind = 'role'""";
     private static final String PROVIDERS = """
             SELECT number, id, is_suspended FROM directory.origin JOIN directory.provider ON id = origin.provider
              WHERE number = ANY (?)""";
@@ -93,7 +96,9 @@ public final class Reviews {
         writeBudget.await(owner);
         database.run(connection -> {
             List<Effects.Row> rows = lock(connection, numbers, actor);
-            writeBudget.add(owner, rows.size() * BYTES_PER_ITEM);
+            List<UUID> groups = Sql.rows(connection, GROUPS, row -> row.getObject(1, UUID.class),
+                    array(connection, rows));
+            writeBudget.add(owner, rows.size() * BYTES_PER_ITEM + 2 * Members.writtenBytes(connection, groups));
             Sql.run(connection, KEEP, keeper, array(connection, rows));
             Effects.KEEP.apply(connection, rows);
             Array ofPeople = array(connection, rows.stream().filter(row -> row.kind().controlsAccount()).toList());

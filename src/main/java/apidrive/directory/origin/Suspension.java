@@ -84,7 +84,7 @@ public final class Suspension {
             SELECT FROM directory.account WHERE account = ANY (ARRAY(
                    SELECT account FROM directory.origin WHERE kind IN ('role', 'member') AND person = ?))
              ORDER BY account FOR NO KEY UPDATE""";
-    /** No quota counts origins. So a thing that would have more than 40 is suspended instead of getting heirs. */
+    /** No quota may refuse a removal. So a thing with 40 origins is suspended instead of getting heirs. */
     private static final String MARK_CROWDED = MARK.formatted("""
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
                 SELECT count(*) FROM directory.origin AS other
