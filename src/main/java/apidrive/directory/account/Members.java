@@ -48,7 +48,6 @@ public final class Members {
     /** A manager can add any person, and could keep that person locked by waiting for a slow change of its own. */
     private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofMillis(400));
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
-
     private static final String NOTED_SHARES = """
             SELECT sum((SELECT count(*) FROM directory.share WHERE subject = 'account ' || team))
               FROM unnest(?::uuid[]) AS team""";
@@ -78,12 +77,12 @@ public final class Members {
 
     /** Adds a person as an editor; a member keeps the role that it has. Throws like {@link #remove}. */
     public void add(String group, String member, Audit.Actor actor) {
-        manage(group, actor, connection -> add(connection, group, member, actor));
+        manage(group, member, actor, connection -> add(connection, group, member, actor));
     }
 
     /** Adds a person with a role, or changes the role of a member. Throws like {@link #remove}. */
     public void set(String group, String member, GroupRole role, Audit.Actor actor) {
-        manage(group, actor, connection -> set(connection, group, member, Optional.of(role), actor));
+        manage(group, member, actor, connection -> set(connection, group, member, Optional.of(role), actor));
     }
 
     /**
@@ -91,12 +90,12 @@ public final class Members {
      * LAST_MANAGER if a manager would leave the group without one.
      */
     public void remove(String group, String member, Audit.Actor actor) {
-        manage(group, actor, connection -> set(connection, group, member, Optional.empty(), actor));
+        manage(group, member, actor, connection -> set(connection, group, member, Optional.empty(), actor));
     }
 
     /** Removes a person like {@link #remove}, and suspends the shares and members that it has added to the group. */
     public void distrust(String group, String member, Audit.Actor actor) {
-        manage(group, actor, connection -> {
+        manage(group, member, actor, connection -> {
             set(connection, group, member, Optional.empty(), actor);
             int space = Sql.first(connection, SPACE, row -> row.getInt(1), Accounts.get(connection, group).id())
                     .orElseThrow();
@@ -180,9 +179,12 @@ public final class Members {
      * The lock on the group makes its managers take turns, so that two cannot each rely on the other to stay. A
      * manager's transaction has no priority: a stolen session could otherwise cancel the reset of its account.
      */
-    private void manage(String groupName, Audit.Actor actor, Database.Step change) {
-        long bytes = database.autocommit(connection ->
-                writtenBytes(connection, List.of(require(connection, groupName, actor, GroupRole.MANAGER).id())));
+    private void manage(String groupName, String member, Audit.Actor actor, Database.Step change) {
+        long bytes = database.autocommit(connection -> {
+            UUID group = require(connection, groupName, actor, GroupRole.MANAGER).id();
+            return writtenBytes(connection, List.of(group)) + RowUsage.ROW_BYTES
+                    * Suspension.rowsOfLostRole(connection, Accounts.get(connection, member).id(), group);
+        });
         Database.Step step = connection -> {
             Accounts.lock(connection, groupName);
             Account group = require(connection, groupName, actor, GroupRole.MANAGER);
@@ -196,7 +198,7 @@ public final class Members {
             PriorityTransaction.ofAdministrator(database).run(step);
         } else {
             writeBudget.await(actor.name());
-            writeBudget.add(actor.name(), bytes);
+            writeBudget.add(actor.name(), bytes);  // first, because a change that is rolled back has written too
             database.run(step);
         }
     }

@@ -96,6 +96,12 @@ public final class Suspension {
                 SELECT FROM directory.origin AS given
                  WHERE given.kind = 'member' AND given.needs_review AND given.person = me.account
                    AND given.space IN (origin.space, origin.first_space))""".formatted(Origins.MANAGES));
+    /** Each thing gets a row for each heir, and three more are written for it. */
+    private static final String ROWS_OF_LOST_ROLE = """
+            SELECT (SELECT count(*) FROM directory.origin WHERE account = me.account AND space = team.space)
+                   * (3 + cardinality(sponsors) + (SELECT count(*) FROM directory.origin
+                                                    WHERE person = me.account AND space = team.space))
+              FROM directory.account AS me, directory.space AS team WHERE me.account = ? AND team.account = ?""";
     private static final String SHOW_ROLES = """
             INSERT INTO directory.origin (kind, target, space, actor, client, needs_review, credential_kind,
                                           credential_name, created_at)
@@ -234,6 +240,11 @@ public final class Suspension {
         suspend(connection, MARK_UNREVIEWED, account);  // again, for a reset that has ended meanwhile
         Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
+    }
+
+    /** Estimates how many rows {@link #ofLostRights} writes if an account loses its role in a group. */
+    public static long rowsOfLostRole(Connection connection, UUID account, UUID group) throws SQLException {
+        return Sql.first(connection, ROWS_OF_LOST_ROLE, row -> row.getLong(1), account, group).orElse(0L);
     }
 
     /**

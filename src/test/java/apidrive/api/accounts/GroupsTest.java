@@ -87,6 +87,18 @@ class GroupsTest {
     }
 
     @Test
+    void the_refused_leave_of_a_manager_with_many_things_counts_against_the_write_budget() {
+        createLink(manager.browser(), team + "/plan");
+        node.directory().update("""
+                UPDATE directory.account SET sponsors = array_fill('gone'::text, '{500000}') WHERE name = ?""",
+                manager.name());  // as many heirs for one link as 12,000 links could have
+
+        manager.browser().delete(member(manager)).is(409);
+
+        manager.browser().delete(member(manager)).is(503);
+    }
+
+    @Test
     void a_manager_that_holds_its_own_account_cannot_keep_a_member_locked() throws SQLException {
         try (Connection slowChange = node.directory().superuser().getConnection()) {
             slowChange.setAutoCommit(false);
