@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
@@ -164,7 +165,8 @@ public final class Transactions {
     }
 
     private <T> T inTransaction(RowLimit.Work<T> work) {
-        return LockedVersions.explainRefusal(() -> rowLimit.inTransaction(database.forLongWork(), work));
+        return LockedVersions.explainRefusal(() ->
+                rowLimit.inTransaction(database.forWorkload(Workload.LONG), work));
     }
 
     /**

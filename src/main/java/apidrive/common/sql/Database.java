@@ -55,6 +55,15 @@ public final class Database {
         void workEnded(boolean hasWritten);
     }
 
+    /** What a {@link Limit} may treat differently. */
+    public enum Workload {
+        USUAL,
+        /** May hold its connection for seconds. */
+        LONG,
+        /** Reads that one account can make slow for many other clients, as by sharing much with them. */
+        SLOWED_BY_OTHERS
+    }
+
     /** Runs each work with its connection, possibly after a wait. */
     public interface Limit {
         <T> T run(Supplier<T> work);
@@ -67,8 +76,8 @@ public final class Database {
             return run(() -> work.apply(Optional.empty()));
         }
 
-        /** Returns the limit for {@link Database#forLongWork}. */
-        default Limit forLongWork() {
+        /** Returns the limit for {@link Database#forWorkload}. */
+        default Limit forWorkload(Workload workload) {
             return this;
         }
     }
@@ -85,8 +94,8 @@ public final class Database {
         }
 
         @Override
-        public Limit forLongWork() {
-            return new NestedLimits(outer.forLongWork(), inner.forLongWork());
+        public Limit forWorkload(Workload workload) {
+            return new NestedLimits(outer.forWorkload(workload), inner.forWorkload(workload));
         }
     }
 
@@ -119,9 +128,9 @@ public final class Database {
         return new Database(connections, new NestedLimits(outer, limit), beforeCommit, listener);
     }
 
-    /** Returns this database for work that may hold its connection for seconds, for which a limit may be stricter. */
-    public Database forLongWork() {
-        return new Database(connections, limit.forLongWork(), beforeCommit, listener);
+    /** Returns this database for one kind of work, for which a limit may be stricter. */
+    public Database forWorkload(Workload workload) {
+        return new Database(connections, limit.forWorkload(workload), beforeCommit, listener);
     }
 
     /**

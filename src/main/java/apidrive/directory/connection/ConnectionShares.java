@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.SqlFailure;
 
 /**
@@ -31,11 +32,12 @@ public final class ConnectionShares {
      * within a minute, and if {@link Client#mustStop}; never in {@link Client#runWithoutTimeout}. A job fails after
      * five seconds, as it does if the pool is empty.
      *
-     * @param isUp   if false, the wait ends: the work then waits for the directory, and requests must not do that one
-     *               after another
-     * @param isLong whether work without a client needs the share of the jobs
+     * @param isUp     if false, the wait ends: the work then waits for the directory, and requests must not do that
+     *                 one after another
+     * @param workload unless it is USUAL, work without a client needs the share of the jobs
      */
-    record Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, boolean isLong) implements Database.Limit {
+    record Limit(Supplier<ConnectionShares> shares, BooleanSupplier isUp, Workload workload)
+            implements Database.Limit {
         @Override
         public <T> T run(Supplier<T> work) {
             return shares.get().run(this, false, lockTimeout -> work.get());
@@ -47,12 +49,14 @@ public final class ConnectionShares {
         }
 
         @Override
-        public Limit forLongWork() {
-            return new Limit(shares, isUp, true);
+        public Limit forWorkload(Workload other) {
+            return new Limit(shares, isUp, other);
         }
     }
 
     private final FairQueue queue;
+    /** Half of the connections. The victims of one account have many addresses, so their shares do not limit it. */
+    private final FairQueue slowedByOthers;
     private final LockWaits lockWaits;
 
     /** Work that needs a second connection must not wait behind itself. */
@@ -61,6 +65,7 @@ public final class ConnectionShares {
     /** {@code connections} is the number that all requests together may use. */
     public ConnectionShares(int connections) {
         this.queue = new FairQueue(connections, FairQueue.UNLIMITED);
+        this.slowedByOthers = new FairQueue(Math.max(1, connections / 2), FairQueue.UNLIMITED);
         this.lockWaits = new LockWaits(connections);
     }
 
@@ -88,30 +93,38 @@ public final class ConnectionShares {
     }
 
     private <T> T inShare(Limit limit, long startNanos, Supplier<T> work) {
-        if (!limit.isLong() && Client.current().isEmpty()) {
-            return work.get();
+        Optional<Client> client = Client.current();
+        if (client.isEmpty()) {
+            return limit.workload() == Workload.USUAL ? work.get()
+                    : inTurn(queue.enterInGroup("jobs"), limit, startNanos, work);
         }
-        FairQueue.Ticket ticket = await(limit.isUp(), startNanos);
+        if (limit.workload() != Workload.SLOWED_BY_OTHERS) {
+            return inTurn(queue.enter(client), limit, startNanos, work);
+        }
+        // Not in the client's own share: if that is used up, it would keep its first place while it waits.
+        return inTurn(slowedByOthers.enter(client), limit, startNanos,
+                () -> inTurn(queue.enterInGroup("slowed by others"), limit, startNanos, work));
+    }
+
+    private static <T> T inTurn(FairQueue.Ticket ticket, Limit limit, long startNanos, Supplier<T> work) {
         try {
+            await(ticket, limit.isUp(), startNanos);
             return work.get();
         } finally {
             ticket.release();
         }
     }
 
-    private FairQueue.Ticket await(BooleanSupplier isUp, long startNanos) {
+    private static void await(FairQueue.Ticket ticket, BooleanSupplier isUp, long startNanos) {
         Optional<Client> client = Client.current();
-        FairQueue.Ticket ticket = client.isPresent() ? queue.enter(client) : queue.enterInGroup("jobs");
         ticket.awaitWhile(() -> isUp.getAsBoolean() && !mustGiveUp(client, startNanos));
         if (mustGiveUp(client, startNanos)) {
-            ticket.release();
             throw client.isPresent() ? BUSY.because("too many requests are waiting for the database", RETRY)
                     : SqlFailure.noConnection(new SQLException("the directory has no connection free for jobs"));
         }
         if (!isUp.getAsBoolean()) {
             client.ifPresent(Client::endTurn);
         }
-        return ticket;
     }
 
     private static boolean mustGiveUp(Optional<Client> client, long startNanos) {

@@ -14,6 +14,7 @@ import apidrive.common.batch.Client;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Database.Workload;
 import apidrive.directory.connection.DirectoryCheck.Passed;
 import apidrive.directory.connection.DirectorySource.Failover;
 import apidrive.directory.connection.UnconfirmedReads.EndedReads;
@@ -68,7 +69,7 @@ public final class DirectoryConnection implements AutoCloseable {
         this.check = check;
         this.connections = new ServerConnections(source::open);
         this.database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd)
-                .withLimit(new ConnectionShares.Limit(source::shares, this::isUp, false));
+                .withLimit(new ConnectionShares.Limit(source::shares, this::isUp, Workload.USUAL));
     }
 
     /** Returns after the first check, whatever its result: a node serves chunks without the directory. */

@@ -19,6 +19,7 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.FixedClient;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
@@ -75,6 +76,16 @@ class BusyPoolTest {
         assertThat(client.serve(() -> directory.database().first("SELECT", row -> true))).isPresent();
     }
 
+    @Test
+    void reads_that_one_account_has_slowed_for_many_addresses_leave_connections_to_others() {
+        Database slowed = directory.database().forWorkload(Workload.SLOWED_BY_OTHERS);
+        Stream.of("b", "c", "d", "e").forEach(address -> threads.execute(() ->
+                new FixedClient(address, "").serve(() -> slowed.autocommit(connection -> end.join()))));
+        await().until(() -> TestThreads.in("ConnectionShares.inTurn").size() >= 4);
+
+        assertThat(increment("a", 1, true)).succeedsWithin(MAX_WAIT);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writers_that_wait_for_a_lock_leave_a_connection_and_then_commit_once(boolean isTransaction) {
@@ -97,7 +108,7 @@ class BusyPoolTest {
         lockOnOtherNode(1, end);
         Stream.of("b", "c").forEach(address -> increment(address, 1, true));
         awaitWaiters(2);
-        Database job = directory.database().forLongWork().withLimit(new Bulkhead(2, "busy")::run);
+        Database job = directory.database().forWorkload(Workload.LONG).withLimit(new Bulkhead(2, "busy")::run);
         String write = "UPDATE public.counter SET count = 0 RETURNING id";
 
         assertThat(CompletableFuture.runAsync(() -> job.first(write, row -> true), threads))

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FixedClient;
+import apidrive.common.sql.Database.Workload;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,6 @@ class ConnectionSharesTest {
     }
 
     private ConnectionShares.Limit limit(BooleanSupplier isUp) {
-        return new ConnectionShares.Limit(() -> shares, isUp, false);
+        return new ConnectionShares.Limit(() -> shares, isUp, Workload.USUAL);
     }
 }
