@@ -258,7 +258,7 @@ public final class Accounts {
             Suspension.ofLostRights(connection, account.id(), actor);
         }
         if (account.isAdministrator() && !isAdministrator) {
-            Suspension.showRolesGivenBy(connection, account.id());
+            Suspension.showRolesOf(connection, account.id());
         }
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id(), Optional.empty());

@@ -105,8 +105,9 @@ public final class Suspension {
     private static final String SHOW_ROLES = """
             INSERT INTO directory.origin (kind, target, space, actor, client, needs_review, credential_kind,
                                           credential_name, created_at)
-            SELECT 'member', target, space, actor, client, true, credential_kind, credential_name, created_at
-              FROM directory.origin WHERE account = ? AND kind = 'role' AND NOT EXISTS (
+            SELECT DISTINCT ON (target, space)
+                   'member', target, space, actor, client, true, credential_kind, credential_name, created_at
+              FROM directory.origin WHERE ?::uuid IN (account, person) AND kind = 'role' AND NOT EXISTS (
                    SELECT FROM directory.origin AS shown
                     WHERE (shown.kind, shown.target, shown.space) = ('member', origin.target, origin.space)
                       AND shown.account IS NULL AND shown.needs_review)""";
@@ -184,6 +185,7 @@ public final class Suspension {
                     issuer.orElse(null));
             for (UUID appointee : demoted) {
                 Sql.run(connection, MARK_DEMOTED, appointee);
+                showRolesOf(connection, appointee);
                 suspend(connection, MARK_UNMANAGED, appointee);
                 Sql.run(connection, END_SESSIONS, appointee);
                 Sql.run(connection, HAND_OVER, appointee);
@@ -248,10 +250,10 @@ public final class Suspension {
     }
 
     /**
-     * Shows the remaining administrators the roles that a former one has given as a manager. An administrator leaves
-     * a group without passing them on, so two accomplices could otherwise end up answering only for each other.
+     * Shows the remaining administrators the roles that a former one has given as a manager, or has got from one.
+     * Those may lead back only to its rights as an administrator, whose origin ends with them.
      */
-    public static void showRolesGivenBy(Connection connection, UUID formerAdministrator) throws SQLException {
+    public static void showRolesOf(Connection connection, UUID formerAdministrator) throws SQLException {
         Sql.run(connection, SHOW_ROLES, formerAdministrator);
     }
 

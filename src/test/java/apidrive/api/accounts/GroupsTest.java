@@ -385,6 +385,25 @@ class GroupsTest {
         assertThat(hidden.browser().status("GET", file)).isEqualTo(404);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reset_shows_the_role_that_an_appointee_got_from_its_own_accomplice(boolean isDemotedBefore) {
+        SyncApp robbed = newAdministrator();
+        SyncApp appointee = SyncApp.invite(admin, "appointee");
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        robbed.browser().ok("PUT", "/api/admin/accounts/" + appointee.name(), "IsAdministrator", true);
+        appointManager(appointee, accomplice);
+        setRole(accomplice, appointee, "manager").is(204);
+        appointee.browser().delete(member(accomplice)).is(204);
+        if (isDemotedBefore) {
+            robbed.browser().ok("PUT", "/api/admin/accounts/" + appointee.name(), "IsAdministrator", false);
+        }
+
+        removeInReview(reset(robbed), appointee);
+
+        assertThat(appointee.browser().status("GET", file)).isEqualTo(404);
+    }
+
     @Test
     void a_promotion_by_another_administrator_hides_no_member() {
         SyncApp robbed = newAdministrator();
