@@ -244,6 +244,9 @@ public final class Xml {
             if (child.getNodeType() == Node.PROCESSING_INSTRUCTION_NODE) {
                 throw MALFORMED.because("the body contains a processing instruction");
             }
+            if (child.getNodeName().equals("xmlns")) {  // it can be parsed, but not be copied into an answer
+                throw MALFORMED.because("an element cannot have the name xmlns");
+            }
             if (child instanceof Element element) {
                 withAttributes(element).forEach(Xml::refuseInvalidName);
             }

@@ -1,6 +1,9 @@
 package apidrive.api.dav;
 
+import static apidrive.common.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
@@ -20,5 +23,12 @@ class DavXmlTest {
 
         assertThat(name.get()).isNull();
         Reference.reachabilityFence(xml);
+    }
+
+    @Test
+    void refuses_an_element_with_the_name_xmlns() {
+        byte[] body = "<prop xmlns='DAV:'><xmlns/></prop>".getBytes(UTF_8);
+
+        assertThatThrownBy(() -> new Xml().read(body, "DAV:", "prop")).matches(MALFORMED::matches);
     }
 }
