@@ -99,7 +99,9 @@ public final class Members {
             set(connection, group, member, Optional.empty(), actor);
             int space = Sql.first(connection, SPACE, row -> row.getInt(1), Accounts.get(connection, group).id())
                     .orElseThrow();
-            Suspension.ofFormerMember(connection, Accounts.lock(connection, member).id(), space);
+            UUID account = Accounts.lock(connection, member).id();
+            Suspension.ofFormerMember(connection, account, space);
+            deleteOrigins(connection, Optional.of(space), account);  // a suspended member had no role to remove
         });
     }
 
@@ -164,15 +166,19 @@ public final class Members {
     /** A lower role keeps its origins: an intruder could otherwise hide a member from the reset by lowering it. */
     private static void recordOrigin(Connection connection, Optional<Integer> space, UUID member,
             Optional<GroupRole> old, Optional<GroupRole> role, Audit.Actor actor) throws SQLException {
-        Origins.Target byAdministrator = new Origins.Target(OriginKind.MEMBER, member, space);
-        Origins.Target byManager = new Origins.Target(OriginKind.ROLE, member, space);
         if (old.isEmpty() || role.isEmpty()) {
-            Origins.delete(connection, byAdministrator);
-            Origins.delete(connection, byManager);
+            deleteOrigins(connection, space, member);
         }
         if (isLower(old, role)) {
-            Origins.record(connection, actor.isAdministrator() ? byAdministrator : byManager, actor);
+            OriginKind kind = actor.isAdministrator() ? OriginKind.MEMBER : OriginKind.ROLE;
+            Origins.record(connection, new Origins.Target(kind, member, space), actor);
         }
+    }
+
+    private static void deleteOrigins(Connection connection, Optional<Integer> space, UUID member)
+            throws SQLException {
+        Origins.delete(connection, new Origins.Target(OriginKind.MEMBER, member, space));
+        Origins.delete(connection, new Origins.Target(OriginKind.ROLE, member, space));
     }
 
     /**
