@@ -81,12 +81,16 @@ public final class Spaces {
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     /**
      * The account's own space comes first, so that a group does not wait for slow changes there. PostgreSQL has room
-     * for only a few thousand locks; in further spaces, the reset relies on winning its deadlocks.
+     * for only a few thousand locks; in further spaces, the reset relies on winning its deadlocks. So it does in a
+     * group in which the account can no longer write, and which it could otherwise stop with its own revocations.
      */
     private static final String WITH_THINGS_OF = """
-            SELECT name FROM directory.space
-             WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
-             ORDER BY account IS DISTINCT FROM ?, name LIMIT 200""";
+            SELECT space.name FROM directory.space, directory.account AS me
+             WHERE me.account = ? AND (space.account = me.account
+                   OR space IN (SELECT space FROM directory.origin WHERE account = ?) AND (is_administrator OR EXISTS (
+                      SELECT FROM directory.membership
+                       WHERE member = me.account AND group_id = space.account AND role <> 'viewer')))
+             ORDER BY space.account IS DISTINCT FROM me.account, space.name LIMIT 200""";
     /** The same holds for a transaction that revokes many accounts. A local setting counts its locks. */
     private static final String MAY_LOCK = """
             SELECT set_config('apidrive.space_locks', (COALESCE(NULLIF(taken, ''), '0')::integer + ?)::text,
@@ -293,7 +297,7 @@ public final class Spaces {
      * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        List<String> names = Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account);
+        List<String> names = Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account);
         if (Sql.first(connection, MAY_LOCK, row -> row.getBoolean(1), names.size()).orElseThrow()) {
             for (String name : names) {
                 stopChanges(connection, name);

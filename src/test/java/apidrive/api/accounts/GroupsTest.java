@@ -135,6 +135,32 @@ class GroupsTest {
     }
 
     @Test
+    void a_former_member_cannot_lock_the_space_of_the_group() throws SQLException {
+        createLink(editor.browser(), team + "/plan");
+        manager.browser().delete(member(editor)).is(204);
+        try (Connection revocation = node.directory().superuser().getConnection()) {
+            revocation.setAutoCommit(false);
+            Accounts.lockForRevocation(revocation, editor.name());
+
+            assertThat(CompletableFuture.runAsync(() -> manager.browser().write(file + "2", "text")))
+                    .succeedsWithin(Duration.ofSeconds(15));
+        }
+    }
+
+    @Test
+    void the_review_removes_a_member_whose_role_is_suspended_already() {
+        SyncApp robbed = newAdministrator();
+        SyncApp added = SyncApp.invite(admin, "added");
+        setRole(robbed, added, "viewer").is(204);
+        setRole(manager, added, "editor").is(204);
+        List<TestClient> reviewers = List.of(reset(manager), reset(robbed));
+
+        removeInReview(reviewers.get(1), added);
+
+        assertThat(reviewers).allSatisfy(reviewer -> assertThat(reviewer.read(REVIEW)).doesNotContain(added.name()));
+    }
+
+    @Test
     void neither_an_app_password_nor_a_stranger_changes_members() {
         SyncApp outsider = SyncApp.invite(admin, "outsider");
 
