@@ -97,8 +97,10 @@ final class ParallelJob<K> implements Job {
         for (K key : due) {
             Object owner = turns.get(key).owner();
             if (running.size() < settings.maxRunning() && 2 * running.count(owner) < settings.maxRunning()) {
-                running.add(owner);
                 start(key);
+                if (!turns.get(key).dueAt().isDone()) {
+                    running.add(owner);
+                }
             }
         }
     }

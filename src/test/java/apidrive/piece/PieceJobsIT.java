@@ -135,6 +135,16 @@ class PieceJobsIT {
     }
 
     @Test
+    void the_monthly_scrub_reaches_every_store_of_a_space() {
+        moved(6, FOUR_PLUS_TWO, SMALL);
+        space.stores.forEach(FaultyStore::damageAll);
+
+        space.pass(StoreScrub.VERIFY_INTERVAL.plus(MINUTE));
+
+        assertThat(space.stores).extracting(space::intactPieces).containsOnly(0L);
+    }
+
+    @Test
     void one_damaged_piece_has_its_whole_store_verified_at_once() {
         FileVersion file = moved(2, TWO_COPIES, bytes(2 * MIB + 1));
         space.pass(MINUTE);
