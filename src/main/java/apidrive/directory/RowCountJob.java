@@ -45,15 +45,13 @@ public final class RowCountJob implements Job {
             SELECT added, (SELECT COALESCE(sum(%d + texts), 0) FROM (
                            SELECT space, %d * octet_length(key) + COALESCE(pg_column_size(attributes), 0) AS texts
                              FROM directory.entry WHERE parent IS NOT NULL
-                 UNION ALL SELECT space, octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
-                                  + pg_column_size(s3_tags)
-                             FROM directory.content AS used, LATERAL (
+                 UNION ALL SELECT space, %s FROM directory.content AS used, LATERAL (
                                   SELECT media_type, headers, metadata, s3_tags FROM directory.version
                                    WHERE space = used.space AND content = used.content OFFSET 0) AS version
                  UNION ALL SELECT space, 0 FROM directory.content
                  UNION ALL SELECT space, directory.text_bytes(change) FROM directory.change WHERE action <> 'read'
                  UNION ALL SELECT space, octet_length(path) FROM directory.trash
-                 UNION ALL SELECT space, 2 * octet_length(key) FROM directory.place WHERE since < until
+                 UNION ALL SELECT space, %s FROM directory.place WHERE since < until
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
                  UNION ALL SELECT space, 0 FROM directory.lifecycle
                  UNION ALL SELECT space, octet_length(id) + COALESCE(octet_length(prefix), 0) + pg_column_size(tags)
@@ -75,7 +73,8 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, 0 FROM directory.part
                  UNION ALL SELECT space, 0 FROM directory.piece_set
                  UNION ALL SELECT space, 0 FROM directory.piece WHERE stripe = 0) AS counted WHERE space = ?)
-              FROM directory.row_usage WHERE space = ?""".formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES);
+              FROM directory.row_usage WHERE space = ?"""
+            .formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES, RowUsage.VERSION_TEXTS, RowUsage.PLACE_TEXTS);
     private static final String SAVE = """
             UPDATE directory.row_usage SET counted = ?, added = added - ?
              WHERE space = ? AND (counted <> ? OR added <> 0)""";

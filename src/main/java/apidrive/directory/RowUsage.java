@@ -23,12 +23,13 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
     public static final int ROW_BYTES = 256;
     /** The name of an entry is also stored in lower case, and in an index. */
     public static final int NAME_COPIES = 3;
+    static final String PLACE_TEXTS = "2 * octet_length(key)";
+    static final String VERSION_TEXTS =
+            "octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata) + pg_column_size(s3_tags)";
     /** An SQL expression for the cost of saving the place of an entry, which has the column {@code key}. */
-    public static final String PLACE_BYTES = ROW_BYTES + " + 2 * octet_length(key)";
+    public static final String PLACE_BYTES = ROW_BYTES + " + " + PLACE_TEXTS;
     /** An SQL expression for the cost of a row of {@code version}. */
-    public static final String VERSION_BYTES = ROW_BYTES
-            + " + octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)"
-            + " + pg_column_size(s3_tags)";
+    public static final String VERSION_BYTES = ROW_BYTES + " + " + VERSION_TEXTS;
     /** The part of the limit of a private space up to which callers other than its owner may add rows. */
     static final double OTHERS_ADD = 0.9;
     /** The multiple of the limit up to which deletions, restores and rewinds may add rows. */

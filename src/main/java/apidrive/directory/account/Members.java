@@ -186,11 +186,7 @@ public final class Members {
      * manager's transaction has no priority: a stolen session could otherwise cancel the reset of its account.
      */
     private void manage(String groupName, String member, Audit.Actor actor, Database.Step change) {
-        long bytes = database.autocommit(connection -> {
-            UUID group = require(connection, groupName, actor, GroupRole.MANAGER).id();
-            return writtenBytes(connection, List.of(group)) + RowUsage.ROW_BYTES
-                    * Suspension.rowsOfLostRole(connection, Accounts.get(connection, member).id(), group);
-        });
+        UUID id = database.autocommit(connection -> require(connection, groupName, actor, GroupRole.MANAGER)).id();
         Database.Step step = connection -> {
             Accounts.lock(connection, groupName);
             Account group = require(connection, groupName, actor, GroupRole.MANAGER);
@@ -203,6 +199,8 @@ public final class Members {
         if (actor.isAdministrator()) {
             PriorityTransaction.ofAdministrator(database).run(step);
         } else {
+            long bytes = database.autocommit(connection -> writtenBytes(connection, List.of(id)) + RowUsage.ROW_BYTES
+                    * Suspension.rowsOfLostRole(connection, Accounts.get(connection, member).id(), id));
             writeBudget.await(actor.name());
             writeBudget.add(actor.name(), bytes);  // first, because a change that is rolled back has written too
             database.run(step);

@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,6 +50,7 @@ import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import apidrive.testing.TestDesktop;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.AfterAll;
@@ -71,6 +71,7 @@ class ResetTest {
     private static final String NEW = "a new password";
 
     private static TestNode node;
+    private static TestDatabase database;
     private static TestClient admin;
     private static TestClient stranger;
     private static TestClient mallory;
@@ -81,6 +82,7 @@ class ResetTest {
         node = TestNode.start(TestDesktop.nodeSettings(Map.of("allow-private-clouds", "true",
                 "trusted-proxies", "127.0.0.1", "restore-window", "P2D",
                 "network-key-file", TestNode.NETWORK_KEY_FILE.toString())));
+        database = node.database();
         admin = administrator(node);
         stranger = TestClient.of(node);
         mallory = invite(admin, "mallory");
@@ -96,7 +98,7 @@ class ResetTest {
 
     @BeforeEach
     void endLockOuts() {
-        node.database().execute("DELETE FROM directory.sign_in_failure");
+        database.execute("DELETE FROM directory.sign_in_failure");
     }
 
     @Test
@@ -420,7 +422,7 @@ class ResetTest {
                 .map(client -> client.status("GET", "/api/admin/accounts"))).containsOnly(401);
         assertThat(stranger.status("GET", link)).isEqualTo(404);
         assertThat(stranger.json("POST", "/api/drive/password-link/check", "Token", password).status()).isEqualTo(401);
-        assertThat(node.database().number("SELECT count(*) FROM directory.join_token")).isZero();
+        assertThat(database.number("SELECT count(*) FROM directory.join_token")).isZero();
         assertThat(kinds(hal)).containsExactly("token", "account", "share", "token", "token", "token");
 
         hal.ok("POST", REVIEW + "/keep", "Ids", ids(items(hal).subList(5, 6)));
@@ -551,11 +553,11 @@ class ResetTest {
         CompletableFuture<Document> lockOut;
         CompletableFuture<Integer> late;
 
-        try (Connection lock = node.database().owner().getConnection()) {
+        try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Sql.run(lock, "SELECT FROM directory.account WHERE name = ? FOR UPDATE", name);
-            lockOut = startWaiting(1, () -> admin.ok("POST", path + "/password-link?lockOut=true"));
-            late = startWaiting(2, () -> switch (way) {
+            lockOut = database.startWaiting(1, () -> admin.ok("POST", path + "/password-link?lockOut=true"));
+            late = database.startWaiting(2, () -> switch (way) {
                 case "disable" -> thief.json("PUT", path, "IsDisabled", true).status();
                 case "demote" -> thief.json("PUT", path, "IsAdministrator", false).status();
                 case "delete" -> thief.status("DELETE", path);
@@ -615,10 +617,11 @@ class ResetTest {
         IntFunction<Integer> add = n -> owner.json("POST", "/api/drive/storage/members", "Name", "pc" + n).status();
         IntStream.range(0, 63).forEach(add::apply);
 
-        try (Connection lock = node.database().owner().getConnection()) {
+        try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Accounts.lock(lock, "many-stores");
-            CompletableFuture<List<Integer>> both = startWaiting(2, () -> concurrently(2, n -> add.apply(63 + n)));
+            CompletableFuture<List<Integer>> both = database.startWaiting(2, () ->
+                    concurrently(2, n -> add.apply(63 + n)));
             lock.commit();
 
             assertThat(both.join()).containsOnlyOnce(403);
@@ -631,15 +634,16 @@ class ResetTest {
         String account = "SELECT account FROM directory.account WHERE name = 'tess'";
         CompletableFuture<Document> lockOut;
 
-        try (Connection thief = node.database().runner().getConnection();
-                Connection delay = node.database().owner().getConnection()) {
+        try (Connection thief = database.runner().getConnection();
+                Connection delay = database.owner().getConnection()) {
             thief.setAutoCommit(false);
             delay.setAutoCommit(false);
             String credentials = "SELECT FROM directory.credential WHERE account = (" + account + ") AND kind = ?";
             Sql.run(delay, credentials + " FOR UPDATE", "password");
             Sql.run(thief, credentials + " FOR UPDATE", "app-password");
-            lockOut = startWaiting(1, () -> admin.ok("POST", "/api/admin/accounts/tess/password-link?lockOut=true"));
-            CompletableFuture<SQLException> loser = startWaiting(2, () ->
+            lockOut = database.startWaiting(1, () ->
+                    admin.ok("POST", "/api/admin/accounts/tess/password-link?lockOut=true"));
+            CompletableFuture<SQLException> loser = database.startWaiting(2, () ->
                     catchThrowableOfType(SQLException.class, () -> Sql.run(thief, account + " FOR UPDATE")));
             delay.rollback();
 
@@ -654,13 +658,13 @@ class ResetTest {
     void a_token_whose_creator_changes_during_a_request_sets_nothing_up() throws SQLException {
         TestClient token = newToken(inviteAdministrator("uma"));
 
-        try (Connection lock = node.database().owner().getConnection()) {
+        try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Sql.run(lock, """
                     UPDATE directory.origin SET account = NULL
                      WHERE account = (SELECT account FROM directory.account WHERE name = 'uma' FOR UPDATE)""");
             CompletableFuture<Integer> late =
-                    startWaiting(1, () -> token.json("POST", "/api/admin/tokens", "Name", "hidden").status());
+                    database.startWaiting(1, () -> token.json("POST", "/api/admin/tokens", "Name", "hidden").status());
             lock.commit();
 
             assertThat(late.join()).isEqualTo(401);
@@ -673,11 +677,11 @@ class ResetTest {
         TestClient honest = inviteAdministrator("linkers-colleague");
         String link = tokenOf(thief.ok("POST", "/api/admin/accounts/linkers-colleague/password-link"));
 
-        try (Connection lock = node.database().owner().getConnection()) {
+        try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Sql.run(lock, "SELECT FROM directory.account WHERE name = 'linker' FOR UPDATE");
-            startWaiting(1, () -> honest.ok("POST", "/api/admin/accounts/linker/password-link?lockOut=true"));
-            CompletableFuture<Integer> late = startWaiting(2, () ->
+            database.startWaiting(1, () -> honest.ok("POST", "/api/admin/accounts/linker/password-link?lockOut=true"));
+            CompletableFuture<Integer> late = database.startWaiting(2, () ->
                     stranger.json("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD).status());
             lock.rollback();
 
@@ -693,11 +697,11 @@ class ResetTest {
         inviteAdministrator("mailer").ok("PUT", "/api/admin/accounts/mailed", "Email", "a@example.org");
         Instant during;
 
-        try (Connection mail = node.database().owner().getConnection()) {
+        try (Connection mail = database.owner().getConnection()) {
             mail.setAutoCommit(false);
             UUID account = Sql.first(mail, "SELECT account FROM directory.account WHERE name = 'mailed' "
                     + "FOR NO KEY UPDATE", row -> row.getObject(1, UUID.class)).orElseThrow();
-            CompletableFuture<TestClient> reset = startWaiting(1, () -> reset("mailer"));
+            CompletableFuture<TestClient> reset = database.startWaiting(1, () -> reset("mailer"));
             during = node.now();
             TokenText link = Credentials.create(mail, new Credential.Draft(Optional.of(account), Credential.Kind.LINK,
                     Credential.MAILED_LINK, false, Optional.of(during.plusSeconds(3_600))));
@@ -707,7 +711,7 @@ class ResetTest {
             stranger.json("POST", "/api/drive/password-link", "Token", link.text(), "Password", NEW).is(401);
         }
 
-        assertThat(node.database().texts("SELECT name FROM directory.account WHERE reset_at > '"
+        assertThat(database.texts("SELECT name FROM directory.account WHERE reset_at > '"
                 + during.minusSeconds(1) + "'")).contains("mailer");
     }
 
@@ -717,11 +721,12 @@ class ResetTest {
         createLink(vera, group("a-team", "vera") + "/");
         vera.write(FILES + "vera/slow-change", "old");
 
-        try (Connection lock = node.database().owner().getConnection()) {
+        try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Sql.run(lock, "SELECT FROM directory.entry WHERE key = 'slow-change' FOR UPDATE");
-            CompletableFuture<Integer> slow = startWaiting(1, () -> vera.write(FILES + "vera/slow-change", "new"));
-            CompletableFuture<String> link = startWaiting(2, () -> resetLink("vera"));
+            CompletableFuture<Integer> slow = database.startWaiting(1, () ->
+                    vera.write(FILES + "vera/slow-change", "new"));
+            CompletableFuture<String> link = database.startWaiting(2, () -> resetLink("vera"));
 
             assertThat(admin.write(FILES + "a-team/file", "text")).isEqualTo(201);
             lock.rollback();
@@ -880,7 +885,7 @@ class ResetTest {
         switch (way) {
             case "sign-out" -> thief.ok("DELETE", "/api/drive/session");
             case "logout" -> thief.post("/api/auth/logout").is(204);
-            default -> new Database(node.database().runner())
+            default -> new Database(database.runner())
                     .update("UPDATE directory.credential SET ends_at = now() WHERE id = ?::uuid", id);
         }
         assertThat(stranger.status("GET", link)).as("an honest logout breaks no link").isEqualTo(200);
@@ -987,11 +992,6 @@ class ResetTest {
         assertThat(stranger.status("GET", link)).isEqualTo(200);
     }
 
-    /** Starts a request, and returns when {@code waiting} transactions have waited beyond deadlock_timeout. */
-    private static <T> CompletableFuture<T> startWaiting(int waiting, Supplier<T> request) {
-        return node.database().startWaiting(waiting, request);
-    }
-
     /** Sends the head of a request, and waits until the node has authenticated it and asks for the body. */
     private static Socket begin(String request, String token, String body) throws IOException {
         Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort());
@@ -1046,7 +1046,7 @@ class ResetTest {
     }
 
     private static List<String> locations(String space) {
-        return node.database().texts("SELECT location FROM directory.piece_set JOIN directory.space USING (space) "
+        return database.texts("SELECT location FROM directory.piece_set JOIN directory.space USING (space) "
                 + "WHERE state = 'active' AND name = '" + space + "'");
     }
 
