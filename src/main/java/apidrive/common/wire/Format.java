@@ -79,6 +79,13 @@ public enum Format {
         return only(readDocuments(body));
     }
 
+    /** Writes a document to store. Throws MALFORMED if it could not be read again, as with half a surrogate pair. */
+    public byte[] writeReadable(Document document) {
+        byte[] written = write(document);
+        readDocument(written);
+        return written;
+    }
+
     /**
      * Reads the JSON document of a client's request, with about a thousand members at most; throws MALFORMED. Without
      * this limit, a document could take 40 times its size in memory while its request waits.

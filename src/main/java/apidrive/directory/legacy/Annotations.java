@@ -192,11 +192,10 @@ public final class Annotations {
     private static String json(Map<String, Object> attributes) {
         Document document = new Document();
         attributes.forEach(document::with);
-        byte[] json = Format.JSON.write(document);
+        byte[] json = Format.JSON.writeReadable(document);
         if (json.length > MAX_ATTRIBUTE_BYTES) {
             throw MALFORMED.because("the attributes have at most " + MAX_ATTRIBUTE_BYTES + " bytes as JSON");
         }
-        Format.JSON.readDocument(json);  // refuses what only the writer accepts, such as half a surrogate pair
         return attributes.isEmpty() ? null : new String(json, UTF_8);
     }
 }

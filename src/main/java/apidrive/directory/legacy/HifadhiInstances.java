@@ -53,8 +53,7 @@ public final class HifadhiInstances {
 
     /** Adds or updates an instance. A new one is healthy until a check fails. False if the shard is full. */
     public boolean save(String name, String address, Document figures) {
-        String json = new String(Format.JSON.write(figures), UTF_8);
-        Format.JSON.readDocument(json.getBytes(UTF_8));  // one unreadable row would make the whole list fail
+        String json = new String(Format.JSON.writeReadable(figures), UTF_8);
         return database.update(SAVE, name, address, json, name, MAX_INSTANCES) > 0;
     }
 
