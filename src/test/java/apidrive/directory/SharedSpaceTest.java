@@ -58,9 +58,10 @@ class SharedSpaceTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private volatile Instant now = Instant.parse("2026-01-01T12:00:00Z");
+    private long capacity = 1L << 40;
     private final Directory directory = new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO,
             () -> { }, new ChangeLimits(new OwnerLimits(new StrangersShare(Optional.of(10), () -> true, any -> false,
-                    () -> 1L << 40), null, new OwnerUsage(runner), null, () -> true)));
+                    () -> capacity), null, new OwnerUsage(runner), null, () -> true)));
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);
 
@@ -147,6 +148,19 @@ class SharedSpaceTest {
         trash.delete("public", database.number("SELECT entry FROM directory.trash"), EVE);
         steps(1);
         trash.add(path(LONG + "b"), EVE, Precondition.NONE);
+    }
+
+    @Test
+    void on_a_small_drive_the_log_of_an_address_stays_within_its_share() {
+        capacity = 40 * 25_000_000L;
+        String log = "INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', current_date, 0, %s, 0, 0)";
+        database.execute(log.formatted("24e6"));
+        put(path("a"), EVE);
+
+        database.execute(log.formatted("1e6"));
+
+        assertThatThrownBy(() -> put(path("b"), EVE)).matches(QUOTA_EXCEEDED::matches);
+        put(path("b"), BOB);
     }
 
     @Test

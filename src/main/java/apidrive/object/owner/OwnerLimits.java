@@ -21,6 +21,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import com.google.common.primitives.Longs;
 
 /**
  * Decides whether an owner may store more outside private spaces. Each refusal is QUOTA_EXCEEDED, with advice for the
@@ -29,7 +30,8 @@ import apidrive.common.wire.ChunkId;
 public final class OwnerLimits {
     /** The bytes that one owner's rows may take in the directory: a quarter of what a public space may have. */
     private static final long MAX_ROW_BYTES = 250_000_000;
-    private static final long MAX_ROW_BYTES_WITH_TRASH = MAX_ROW_BYTES * 3 / 2;
+    private static final long MIN_ROW_BYTES = 16_000_000;  // as in a private space
+    private static final double WITH_TRASH = 1.5;  // times the limit on rows
     /** Beyond the quota, so that small uploads get the exact answer of their commit. */
     private static final long RUNNING_TOLERANCE = 16 << 20;
     /** What a stranger's file counts beyond its size: the rows of its root and of its last leaf. */
@@ -160,7 +162,7 @@ public final class OwnerLimits {
             OwnerUsage.lock(connection, owner);
         }
         OwnerUsage.Balance balance = OwnerUsage.balance(connection, owner);
-        if (balance.rowBytes() > MAX_ROW_BYTES) {
+        if (balance.rowBytes() > rowLimit(owner, balance)) {
             throw QUOTA_EXCEEDED.because("you have too many public files and objects, or have changed them too often; "
                     + "delete some, or try again in two days");
         }
@@ -184,7 +186,7 @@ public final class OwnerLimits {
             return;
         }
         OwnerUsage.Balance balance = OwnerUsage.balance(connection, owner);
-        if (isToTrash && balance.rowBytes() > MAX_ROW_BYTES_WITH_TRASH) {
+        if (isToTrash && balance.rowBytes() > WITH_TRASH * rowLimit(owner, balance)) {
             throw QUOTA_EXCEEDED.because("you have too many public files and folders in the trash; empty the trash, "
                     + "or delete without it");
         }
@@ -219,6 +221,12 @@ public final class OwnerLimits {
             wasAsked.set(true);
         }
         return isExempt;
+    }
+
+    /** The log counts against no share or quota, so this limit follows them. */
+    private long rowLimit(Owner owner, OwnerUsage.Balance balance) {
+        Optional<Long> allowed = owner.isStranger() ? share.ofOneAddress() : balance.quota();
+        return Longs.constrainToRange(allowed.orElse(MAX_ROW_BYTES), MIN_ROW_BYTES, MAX_ROW_BYTES);
     }
 
     /** Counts bytes that are being sent. {@code update} runs before a refusal, which may rest on old numbers. */
