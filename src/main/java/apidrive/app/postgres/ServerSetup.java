@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.config.SecretFile;
 import apidrive.common.os.OperatingSystem;
+import com.google.common.primitives.Longs;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The files, port and options with which an embedded PostgreSQL starts. */
@@ -39,6 +40,9 @@ final class ServerSetup {
     private static final int SMALL_SEGMENT_MIB = 2;
     private static final int MIN_SEGMENTS = 2;  // PostgreSQL's minimum
     private static final int MAX_SEGMENTS = 128;
+    private static final int TEMPORARY_DIVISOR = 16;  // of the free space, for the sorts of each connection
+    private static final int MIN_TEMPORARY_MIB = 1 << 10;
+    private static final int MAX_TEMPORARY_MIB = 1 << 20;  // PostgreSQL accepts less than 2 TiB
 
     private final ServerPlan plan;
     private final Path data;
@@ -113,11 +117,14 @@ final class ServerSetup {
     /** Returns the options of {@code postgres}. */
     String options(int port, long freeBytes) {
         long walSegments = Math.min(MAX_SEGMENTS, freeBytes / DiskReserve.MIB / WAL_DIVISOR / SEGMENT_MIB);
+        long temporaryMib = Longs.constrainToRange(freeBytes / DiskReserve.MIB / TEMPORARY_DIVISOR,
+                MIN_TEMPORARY_MIB, MAX_TEMPORARY_MIB);
         String addresses = plan.exposure().map(ServerPlan.Exposure::address).filter(other -> !other.equals(LOCAL_HOST))
                 .map(other -> other.equals("*") ? other : LOCAL_HOST + "," + other).orElse(LOCAL_HOST);
         return SETTINGS + " -p " + port + " -c listen_addresses=" + QUOTE + addresses + QUOTE
                 + " -c max_connections=" + plan.connections()
                 + " -c max_wal_size=" + Math.max(MIN_SEGMENTS, walSegments) * segmentMib() + "MB"
+                + " -c temp_file_limit=" + temporaryMib + "MB"
                 + (plan.exposure().isPresent() ? " " + EXPOSED_SETTINGS : "");
     }
 

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Base64;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Properties;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
 import apidrive.common.tls.ServerCertificate;
 import apidrive.testing.Ports;
 import apidrive.testing.TestClient;
@@ -46,7 +48,10 @@ class EmbeddedDirectoryIT {
                 TestClient client = TestClient.of(joiner);
                 await().until(() -> client.get(FILES + "a.txt").status() == 200);
                 Properties old = address(joinerData);
-                connect(old, old.getProperty("url"));
+                try (Connection connection = connect(old, old.getProperty("url"))) {
+                    assertThat(Sql.rows(connection, "SHOW temp_file_limit", row -> row.getString(1)))
+                            .doesNotContain("-1");
+                }
                 String otherCertificate = URLEncoder.encode("-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder()
                         .encodeToString(ServerCertificate.derive(new byte[32], "127.0.0.1").chain().get(0)
                         .getEncoded())
@@ -92,7 +97,7 @@ class EmbeddedDirectoryIT {
         return address;
     }
 
-    private static void connect(Properties address, String url) throws SQLException {
-        DriverManager.getConnection(url, address.getProperty("user"), address.getProperty("user-password")).close();
+    private static Connection connect(Properties address, String url) throws SQLException {
+        return DriverManager.getConnection(url, address.getProperty("user"), address.getProperty("user-password"));
     }
 }
