@@ -30,7 +30,7 @@ export const rules = {
       group('Registration', 'New accounts', checkbox('registration', policy.Registration,
         'People can create their own accounts',
         'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
-      field('Storage limit of new accounts in GB', {
+      field('Storage limit of new accounts and groups in GB', {
         name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
         value: policy.DefaultQuota === null ? null : policy.DefaultQuota / GB,
       }),

@@ -44,7 +44,7 @@ public final class Spaces {
             WITH created AS (
                 INSERT INTO directory.space (name, account, quota, used, stored, parts)
                 SELECT ?, account, default_quota, default_quota * 0, default_quota * 0, default_quota * 0
-                  FROM directory.account LEFT JOIN directory.policy ON NOT is_group WHERE account = ?
+                  FROM directory.account LEFT JOIN directory.policy ON true WHERE account = ?
                 RETURNING space),
             top AS (
                 INSERT INTO directory.entry (space, key, stored_at)
@@ -89,13 +89,15 @@ public final class Spaces {
              WHERE me.account = ? AND (space.account = me.account
                    OR space IN (SELECT space FROM directory.origin WHERE account = ?) AND (is_administrator OR EXISTS (
                       SELECT FROM directory.membership
-                       WHERE member = me.account AND group_id = space.account AND role <> 'viewer')))
+                       WHERE member = me.account AND group_id = space.account AND role <> 'viewer'))
+                      AND current_setting('apidrive.locks_only_own_space', true) IS DISTINCT FROM 'on')
              ORDER BY space.account IS DISTINCT FROM me.account, space.name LIMIT 200""";
     /** The same holds for a transaction that revokes many accounts. A local setting counts its locks. */
     private static final String MAY_LOCK = """
             SELECT set_config('apidrive.space_locks', (COALESCE(NULLIF(taken, ''), '0')::integer + ?)::text,
                               true)::integer <= 400
               FROM current_setting('apidrive.space_locks', true) AS taken""";
+    private static final String LOCK_ONLY_OWN = "SET LOCAL apidrive.locks_only_own_space = 'on'";
     private static final String SETTINGS = """
             SELECT history_days, copies, compresses, s3_history, search_in_contents
               FROM directory.space WHERE name = ?""";
@@ -254,7 +256,7 @@ public final class Spaces {
         });
     }
 
-    /** Creates the private space of an account or group, with its rights. A person gets the default quota. */
+    /** Creates the private space of an account or group, with its rights and the default quota. */
     public static void create(Connection connection, String name, UUID account) throws SQLException {
         Sql.run(connection, CREATE, name, account, Subjects.account(account));
         Sql.run(connection, GRANT_TO_GROUP, name, Subjects.account(account));
@@ -303,6 +305,11 @@ public final class Spaces {
                 stopChanges(connection, name);
             }
         }
+    }
+
+    /** Until the transaction ends, {@link #lockForRevocation} locks only the account's own space. */
+    public static void lockOnlyOwnForRevocation(Connection connection) throws SQLException {
+        Sql.run(connection, LOCK_ONLY_OWN);
     }
 
     /** Waits for the running changes of a space, and stops all others until the transaction ends. */

@@ -10,6 +10,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.Spaces;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public record PriorityTransaction(Database database, boolean isByAdministrator) 
     private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
+    private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(4);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
     private static final int ATTEMPTS = 10;  // an opponent must win each of them
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
@@ -57,17 +59,33 @@ public record PriorityTransaction(Database database, boolean isByAdministrator) 
         return new PriorityTransaction(database, true);
     }
 
-    /** Runs the work like {@link Database#inTransaction}, and again if another such transaction has cancelled it. */
+    /** Runs the work like {@link Database#inTransaction}, and again if it was cancelled. */
     public <T> T call(Database.Work<T> work) {
         for (int attempt = 1; ; attempt++) {
+            Database.Work<T> limited = isByAdministrator ? work : sparingGroups(work, attempt == 1);
             try {
-                return Client.callWithoutTimeout(() -> attempt(work));
+                return Client.callWithoutTimeout(() -> attempt(limited));
             } catch (SqlFailure e) {
                 if (attempt == ATTEMPTS || !e.is(SqlFailure.QUERY_CANCELED)) {
                     throw e;
                 }
             }
         }
+    }
+
+    /**
+     * An account can make its own revocation slow, and so keep the spaces of its groups locked. Therefore only a short
+     * first attempt locks them, and later ones rely on winning their deadlocks.
+     */
+    private static <T> Database.Work<T> sparingGroups(Database.Work<T> work, boolean isFirstAttempt) {
+        return connection -> {
+            if (isFirstAttempt) {
+                TimeLimit.setStatementTimeout(connection, FIRST_ATTEMPT);
+                return TimeLimit.run(connection, FIRST_ATTEMPT, work);
+            }
+            Spaces.lockOnlyOwnForRevocation(connection);
+            return work.on(connection);
+        };
     }
 
     private <T> T attempt(Database.Work<T> work) {

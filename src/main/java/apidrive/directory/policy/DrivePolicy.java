@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param publicAccess       what clients may do without signing in
  * @param olderProtocols     those of {@link ProtocolName#OLDER_SYSTEMS} that are on, in that order
  * @param isRegistrationOpen whether people can create their own accounts
- * @param defaultQuota       the quota of new accounts in bytes; empty for none
+ * @param defaultQuota       the quota of new accounts and groups in bytes; empty for none
  * @param mayPeopleAddStores whether accounts that are not administrators can add clouds and desktop members
  * @param allowsPublicBuckets whether S3's policies and ACLs can allow anything to everybody, or to all accounts
  * @param maxRetentionDays   the longest retention of object lock that a client can set, 1 to 100,000 days

@@ -9,6 +9,7 @@ import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.sql.Connection;
@@ -145,6 +146,42 @@ class GroupsTest {
             assertThat(CompletableFuture.runAsync(() -> manager.browser().write(file + "2", "text")))
                     .succeedsWithin(Duration.ofSeconds(15));
         }
+    }
+
+    @Test
+    void a_member_whose_own_reset_waits_elsewhere_does_not_keep_the_group_locked() throws SQLException {
+        String link = createLink(editor.browser(), team + "/plan");
+        String token = tokenOf(admin.ok("POST", "/api/admin/accounts/" + editor.name() + "/password-link"));
+        try (Connection slow = node.directory().superuser().getConnection()) {
+            slow.setAutoCommit(false);
+            Accounts.lock(slow, editor.name());
+            CompletableFuture<Reply> reset = node.directory().startWaiting(1,
+                    () -> stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", PASSWORD));
+
+            assertThat(CompletableFuture.runAsync(() -> manager.browser().put(file + "2", "text").is(201)))
+                    .succeedsWithin(Duration.ofSeconds(20));
+            slow.rollback();
+            reset.join().ok();
+        }
+        stranger.get(link).is(404);
+    }
+
+    @Test
+    void deleting_a_group_hides_no_link_that_was_moved_out_of_it() {
+        SyncApp accomplice = SyncApp.invite(admin, "accomplice");
+        SyncApp second = SyncApp.invite(admin, "second");
+        setRole(manager, accomplice, "manager").is(204);
+        setRole(accomplice, second, "editor").is(204);
+        String link = createLink(second.browser(), team + "/plan");
+        createGroup(admin, team + "-new", editor.name() + ":manager");
+        editor.browser().post(file + "?move=plan&space=" + team + "-new").is(200);
+        node.directory().execute("UPDATE directory.trash SET ends_at = 'epoch' WHERE is_moved");
+        await().until(() -> admin.status("DELETE", "/api/admin/accounts/" + team) == 204);
+        stranger.get(link).is(200);
+
+        reset(manager);
+
+        stranger.get(link).is(404);
     }
 
     @Test

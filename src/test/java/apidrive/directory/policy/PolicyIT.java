@@ -81,7 +81,7 @@ class PolicyIT {
             assertThat(eve.write("/api/drive/files/eve/five", "12345")).isEqualTo(201);
             assertThat(eve.write("/api/drive/files/eve/one", "6")).isEqualTo(507);
             assertThat(admin.get("/api/admin/spaces/ada").document().get("Quota")).isEmpty();
-            assertThat(admin.get("/api/admin/spaces/team").document().get("Quota")).isEmpty();
+            assertThat(admin.get("/api/admin/spaces/team").document().number("Quota")).hasValue(5);
             assertThat(admin.ok("PUT", POLICY, "Registration", false).number("DefaultQuota")).hasValue(5);
             assertThat(admin.ok("PUT", POLICY, "DefaultQuota", null).get("DefaultQuota")).isEmpty();
         }
