@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.ZipException;
 
+import apidrive.common.batch.Client;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -98,6 +99,7 @@ public final class ZipArchive implements AutoCloseable {
     }
 
     private void add(Entry entry) {
+        Client.current().ifPresent(Client::shareProcessors);  // nothing is sent yet
         String path = entry.path();
         String name = names.assign(path, suffix(entry));  // numbers for equal names can make it much longer
         reserve(ENTRY_BYTES + CHARACTER_BYTES * Math.max(path.length(), name.length()));

@@ -25,6 +25,8 @@ final class ZipNames {
     private final Map<String, String> folders = new HashMap<>(Map.of("", ""));
     /** How often each name was asked for. Keys ignore case and Unicode form, as some file systems do. */
     private final Map<String, Integer> uses = new HashMap<>();
+    /** One counter for all names: long ones lose their ends to the number, so each would try all numbers again. */
+    private int lastSpareNumber;
 
     /** Returns the name for a relative path; for a folder, both end in a slash. Throws TOO_LARGE. */
     String assign(String path) {
@@ -46,16 +48,16 @@ final class ZipNames {
     }
 
     private String unused(String folder, String name) {
-        String key = key(folder + name);
-        int number = uses.merge(key, 1, Integer::sum);
-        while (number > 1 && uses.putIfAbsent(key(folder + FileName.numbered(name, number)), 1) != null) {
-            number = uses.merge(key, 1, Integer::sum);
+        int number = uses.merge(folder + key(name), 1, Integer::sum);
+        while (number > 1 && uses.putIfAbsent(folder + key(FileName.numbered(name, number)), 1) != null) {
+            lastSpareNumber = Math.max(lastSpareNumber, number) + 1;
+            number = lastSpareNumber;
         }
         return folder + (number == 1 ? name : FileName.numbered(name, number));
     }
 
-    private static String key(String path) {
+    private static String key(String name) {
         // Both cases, because some letters have two lower-case forms.
-        return UpperCase.of(LowerCase.of(Normalizer.normalize(path, Normalizer.Form.NFC)));
+        return UpperCase.of(LowerCase.of(Normalizer.normalize(name, Normalizer.Form.NFC)));
     }
 }

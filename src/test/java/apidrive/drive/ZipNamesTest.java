@@ -2,9 +2,13 @@ package apidrive.drive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.common.text.LowerCase;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ZipNamesTest {
     private final ZipNames names = new ZipNames();
@@ -20,6 +24,15 @@ class ZipNamesTest {
     void knows_rare_devices_and_letters_with_two_lower_cases() {
         assertThat(Stream.of("COM¹", "conout$", "ας", "ασ").map(names::assign))
                 .containsExactly("_COM¹", "_conout$", "ας", "ασ (2)");
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void names_that_differ_only_where_a_number_cuts_them_take_linear_time() {
+        String start = "é".repeat(509);
+
+        assertThat(IntStream.range(10_000, 20_000).mapToObj(n -> List.of("a" + n, "A" + n)).flatMap(List::stream)
+                .map(end -> LowerCase.of(names.assign(start + end))).distinct().count()).isEqualTo(20_000);
     }
 
     @Test
