@@ -17,6 +17,8 @@ import org.postgresql.PGStatement;
 
 /** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
+    private static final Fetch BATCHES = new Fetch(5_000, 5_000);
+
     /** Converts the current row of a result. */
     @FunctionalInterface
     public interface Reader<T> {
@@ -102,6 +104,14 @@ public final class Sql {
                 }
             }
         }
+    }
+
+    /** Hands each row to {@code visitor}, and buffers 5,000 at a time. The connection must be in a transaction. */
+    public static void eachInBatches(Connection connection, String sql, Visitor visitor) throws SQLException {
+        eachWhile(connection, sql, BATCHES, row -> {
+            visitor.visit(row);
+            return true;
+        });
     }
 
     /** Returns all rows, converted by {@code reader}. */

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import apidrive.common.wire.Digest;
  * and unfinished uploads. The list is a file, because it can be larger than the memory.
  */
 public final class BackupCatalog {
+    private static final Duration MAX_SORT = Duration.ofHours(1);  // no row arrives meanwhile
     private static final int FETCH_ROWS = 1_000;
     /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
     private static final String ITEMS = """
@@ -49,7 +51,10 @@ public final class BackupCatalog {
      * {@link CatalogItem#bytes}. The connection must be in a transaction.
      */
     public static long write(Connection connection, Path file) throws SQLException {
-        TimeLimit.removeStatementTimeout(connection);
+        return TimeLimit.extend(connection, MAX_SORT, same -> writeItems(same, file));
+    }
+
+    private static long writeItems(Connection connection, Path file) throws SQLException {
         long bytes = 0;
         try (BufferedWriter out = Files.newBufferedWriter(file);
              PreparedStatement query = connection.prepareStatement(ITEMS)) {

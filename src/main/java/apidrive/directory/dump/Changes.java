@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
@@ -21,8 +22,8 @@ final class Changes {
     private static final String COLUMNS = """
             SELECT string_agg(quote_ident(attname), ', ' ORDER BY attnum) FROM pg_attribute
              WHERE attrelid = ?::regclass AND attnum > 0 AND NOT attisdropped AND attname <> ALL (?)""";
-    /** A sum does not depend on the order of the rows. */
-    private static final String HASH = "SELECT sum(hashtextextended(ROW(%s)::text, 0)) FROM %s";
+    /** The node adds them up. For a large table, sum() would send nothing until the socket has timed out. */
+    private static final String HASHES = "SELECT hashtextextended(ROW(%s)::text, 0) FROM %s";
 
     private Changes() {
     }
@@ -43,7 +44,9 @@ final class Changes {
             String table = DirectoryTables.qualified(name);
             String columns = Sql.first(connection, COLUMNS, row -> row.getString(1), table,
                     IGNORED.toArray(String[]::new)).orElseThrow();
-            Sql.each(connection, HASH.formatted(columns, table), row -> hashes.append(row.getString(1)).append(' '));
+            LongAdder sum = new LongAdder();  // does not depend on the order of the rows
+            Sql.eachInBatches(connection, HASHES.formatted(columns, table), row -> sum.add(row.getLong(1)));
+            hashes.append(sum).append(' ');
         }
         return Digest.of(hashes.toString().getBytes(UTF_8)).toString();
     }
