@@ -55,6 +55,11 @@ final class ServeCommand {
 
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
+        if ("".equals(parsed.matchedOptionValue("--join", (String) null))) {  // as from a shell variable that is unset
+            parsed.commandSpec().commandLine().getErr()
+                    .println("--join is empty; give it a token or URL, or leave it out to start a new drive");
+            return CommandLine.ExitCode.USAGE;
+        }
         SettingOptions.apply(parsed);
         ExitOnEndOfInput.watchIfRequested(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));

@@ -24,15 +24,25 @@ class ProgramTest {
 
     @Test
     void directory_without_a_subcommand_is_a_usage_error(@TempDir Path folder) {
+        assertThat(usageError(folder, "directory"))
+                .contains("Missing required subcommand", "apidrive directory --help");
+    }
+
+    @Test
+    void an_empty_join_token_starts_no_new_drive(@TempDir Path folder) {
+        assertThat(usageError(folder, "serve", "--join", "", "--data", folder.toString())).contains("--join is empty");
+    }
+
+    private static String usageError(Path folder, String... arguments) {
         PrintStream standardError = System.err;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         System.setErr(new PrintStream(printed, true));
         try {
-            assertThat(Program.run(folder.resolve("apidrive.war"), folder, new String[] {"directory"})).isEqualTo(2);
+            assertThat(Program.run(folder.resolve("apidrive.war"), folder, arguments)).isEqualTo(2);
         } finally {
             System.setErr(standardError);
         }
-        assertThat(printed.toString(UTF_8)).contains("Missing required subcommand", "apidrive directory --help");
+        return printed.toString(UTF_8);
     }
 
     private static String output(Path folder, String... arguments) {
