@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.batch.WriteBudget;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.Sql;
@@ -103,8 +104,8 @@ public final class Transactions {
                 ChangeTime time = ChangeTime.start(clock, restoreWindow);
                 Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
                         : begin(connection, isExclusive, early, time);
-                T result = runAndCheck(change, action, path, work);
-                charge(charges, change, path, action);
+                T result = run(change, path, work);
+                check(charges, change, path, action);
                 return result;
             } catch (SQLException e) {
                 if (SqlFailure.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
@@ -115,22 +116,29 @@ public final class Transactions {
         });
     }
 
-    private <T> T runAndCheck(Change change, Action action, FilePath path, Change.Work<T> work) throws SQLException {
+    private <T> T run(Change change, FilePath path, Change.Work<T> work) throws SQLException {
         String owner = change.caller().owner().id();
-        T result;
         try {
-            result = TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> work.on(change));
+            return TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> work.on(change));
         } finally {
             writeBudget.add(owner, change.rows().writtenBytes());
             if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
                 writeBudget.addLockTime(owner, Duration.between(change.now(), clock.instant()));
             }
         }
-        change.require(action);
-        if (path.isPublic()) {
-            ownerCheck.on(change, action);
+    }
+
+    private void check(RowLimit.Charges charges, Change change, FilePath path, Action action) throws SQLException {
+        try {
+            change.require(action);
+            if (path.isPublic()) {
+                ownerCheck.on(change, action);
+            }
+            charge(charges, change, path, action);
+        } catch (ProblemException e) {
+            writeBudget.addRefusal(change.caller().owner().id(), change.rows().bytes());
+            throw e;
         }
-        return result;
     }
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {

@@ -25,6 +25,8 @@ public final class WriteBudget {
     private static final Duration FREE_LOCK_TIME = Duration.ofMillis(100);  // of each change
     private static final Duration MAX_LOCK_TIME = Duration.ofMinutes(1);  // a longer one is a jump of the clock
     private static final int LOCK_TIME_FACTOR = 4;
+    private static final int REFUSAL_FACTOR = 16;
+    private static final long MAX_REFUSAL_BYTES = 8 << 20;  // after one refusal, the owner can still delete files
     private static final int MAX_OWNERS = 10_000;
     private static final int MAX_WAITERS = 16;  // each holds a thread and its parsed request
 
@@ -40,6 +42,11 @@ public final class WriteBudget {
             fullAt.asMap().compute(owner, (same, before) ->
                     (before == null || before - now < 0 ? now : before) + (bytes - FREE_BYTES) * NANOS_PER_BYTE);
         }
+    }
+
+    /** Counts the bytes of a write several times more, so that an owner at its limit leaves few dead rows. */
+    public void addRefusal(String owner, long bytes) {
+        add(owner, Math.min(REFUSAL_FACTOR * bytes, MAX_REFUSAL_BYTES));
     }
 
     /** Counts a time for which all other writers had to wait, so that an owner gets a quarter of the time at most. */

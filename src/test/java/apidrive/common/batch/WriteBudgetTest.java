@@ -28,10 +28,23 @@ class WriteBudgetTest {
     }
 
     @Test
+    void one_large_refusal_needs_no_wait_but_many_small_ones_do() {
+        assertThat(waitAfterRefusals(1, 1L << 30)).isZero();
+        assertThatThrownBy(() -> waitAfterRefusals(200, 50_000)).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
     void jobs_are_not_limited() {
         budget.add("ada", 1L << 40);
 
         assertThat(waitAfter(0, 0)).isZero();
+    }
+
+    private Duration waitAfterRefusals(int refusals, long bytes) {
+        return new FixedClient("a", "").serve(() -> {
+            IntStream.range(0, refusals).forEach(number -> budget.addRefusal("ada", bytes));
+            return budget.requireShortWait("ada");
+        });
     }
 
     private Duration waitAfter(int writes, long bytes) {
