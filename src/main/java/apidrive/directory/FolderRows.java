@@ -44,10 +44,9 @@ public final class FolderRows {
     private static final String COUNT = BELOW + """
 
             SELECT count(*), count(version), sum(octet_length(key)),
-                   sum((SELECT octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
-                          FROM directory.version WHERE space = ? AND entry = counted.entry
+                   sum((SELECT %s FROM directory.version WHERE space = ? AND entry = counted.entry
                          ORDER BY version DESC LIMIT 1))
-              FROM (SELECT * FROM below LIMIT ?) AS counted""";
+              FROM (SELECT * FROM below LIMIT ?) AS counted""".formatted(RowUsage.VERSION_TEXTS);
     /**
      * Finds an entry below a folder whose path would have too many names (true) or bytes (false). It visits only
      * folders, and reads the files of those that are so close to a limit that one name could exceed it.

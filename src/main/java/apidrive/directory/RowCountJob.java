@@ -43,7 +43,7 @@ public final class RowCountJob implements Job {
      */
     private static final String COUNT = """
             SELECT added, (SELECT COALESCE(sum(%d + texts), 0) FROM (
-                           SELECT space, %d * octet_length(key) + COALESCE(pg_column_size(attributes), 0) AS texts
+                           SELECT space, %d * octet_length(key) + COALESCE(octet_length(attributes::text), 0) AS texts
                              FROM directory.entry WHERE parent IS NOT NULL
                  UNION ALL SELECT space, %s FROM directory.content AS used, LATERAL (
                                   SELECT media_type, headers, metadata, s3_tags FROM directory.version
@@ -54,8 +54,7 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, %s FROM directory.place WHERE since < until
                  UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
                  UNION ALL SELECT space, 0 FROM directory.lifecycle
-                 UNION ALL SELECT space, octet_length(id) + COALESCE(octet_length(prefix), 0) + pg_column_size(tags)
-                             FROM directory.lifecycle_rule
+                 UNION ALL SELECT space, octet_length(concat(id, prefix, tags)) FROM directory.lifecycle_rule
                  UNION ALL SELECT space, 0 FROM directory.right
                  UNION ALL SELECT space, COALESCE(octet_length(secret), 0) FROM directory.share
                  UNION ALL SELECT space, 0 FROM directory.origin WHERE kind = 'share'
@@ -66,10 +65,10 @@ public final class RowCountJob implements Job {
                  UNION ALL SELECT space, 0 FROM directory.access_control
                  UNION ALL SELECT space, 0 FROM directory.tag
                  UNION ALL SELECT space, 0 FROM directory.entry_tag
-                 UNION ALL SELECT space, pg_column_size(properties) FROM directory.dead_properties
+                 UNION ALL SELECT space, octet_length(properties::text) FROM directory.dead_properties
                  UNION ALL SELECT space, octet_length(value) FROM directory.bucket_setting
-                 UNION ALL SELECT space, octet_length(bucket) + octet_length(key) + pg_column_size(headers)
-                                  + pg_column_size(metadata) + pg_column_size(tags) FROM directory.multipart_upload
+                 UNION ALL SELECT space, octet_length(concat(bucket, key, headers, metadata, tags))
+                             FROM directory.multipart_upload
                  UNION ALL SELECT space, 0 FROM directory.part
                  UNION ALL SELECT space, 0 FROM directory.piece_set
                  UNION ALL SELECT space, 0 FROM directory.piece WHERE stripe = 0) AS counted WHERE space = ?)

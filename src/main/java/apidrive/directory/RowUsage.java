@@ -24,8 +24,9 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
     /** The name of an entry is also stored in lower case, and in an index. */
     public static final int NAME_COPIES = 3;
     static final String PLACE_TEXTS = "2 * octet_length(key)";
-    static final String VERSION_TEXTS =
-            "octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata) + pg_column_size(s3_tags)";
+    /** An SQL expression for the texts of a version. Not their compressed size: a dump must read all of them. */
+    public static final String VERSION_TEXTS =
+            "octet_length(media_type || headers::text || metadata::text || s3_tags::text)";
     /** An SQL expression for the cost of saving the place of an entry, which has the column {@code key}. */
     public static final String PLACE_BYTES = ROW_BYTES + " + " + PLACE_TEXTS;
     /** An SQL expression for the cost of a row of {@code version}. */
@@ -78,7 +79,7 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
     }
 
     /** Adds to the estimate, and returns the new one. Locks the row of the estimate until the transaction ends. */
-    static RowUsage add(Connection connection, String space, long bytes) throws SQLException {
+    public static RowUsage add(Connection connection, String space, long bytes) throws SQLException {
         return Sql.first(connection, ADD, RowUsage::of, bytes, space).orElseThrow();
     }
 

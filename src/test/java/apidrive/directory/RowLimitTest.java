@@ -114,6 +114,20 @@ class RowLimitTest {
     }
 
     @Test
+    void metadata_counts_by_its_text_even_if_postgresql_compresses_it() {
+        directory.put(path("0/file"), ada, Precondition.NONE, draft(Map.of("a", "\1".repeat(4_000))));
+
+        repeatUntilRefused(i -> {
+            directory.copy(path(i + "/"), Optional.empty(), path((i + 1) + "/a/"), ada, Precondition.NONE, false);
+            directory.move(path(i + "/"), path((i + 1) + "/b/"), ada, Precondition.NONE, false);
+        });
+        new RowCountJob(runner).step(now);
+
+        assertThat(database.number(BYTES))
+                .isBetween(database.number("SELECT sum(length(metadata::text)) FROM directory.version"), LIMIT);
+    }
+
+    @Test
     void a_report_that_is_rolled_back_loses_no_earlier_change() {
         database.execute("""
                 CREATE FUNCTION directory.refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END';

@@ -51,7 +51,7 @@ public final class DeadProperties {
                                        WHERE space = copy_space AND parent = copy ORDER BY key OFFSET 0) AS child)
             """;
     private static final String SIZE = PAIRS + """
-            SELECT count(*), sum(pg_column_size(properties))
+            SELECT count(*), sum(octet_length(properties::text))
               FROM pair JOIN directory.dead_properties USING (space, entry) HAVING count(*) > 0""";
     private static final String COPY = PAIRS + """
             INSERT INTO directory.dead_properties (space, entry, properties, owner)

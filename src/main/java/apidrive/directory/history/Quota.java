@@ -118,6 +118,9 @@ public final class Quota {
             if (used > 0 && row.getBoolean(1)) {
                 throw exceeded();
             }
+            if (growth.stored() > 0 && row.getBoolean(1)) {
+                requireReserve(connection, space);  // the files that it replaces may be copies, which free nothing
+            }
             if (growth.parts() > 0 && row.getBoolean(2)) {
                 throw QUOTA_EXCEEDED.because("the unfinished uploads together are larger than the quota; discard some "
                         + "on the account page, or wait until they have ended");

@@ -30,8 +30,8 @@ final class MovedRows {
     private static final String CONTENTS = WITH_VERSIONS + "SELECT content FROM versions";
     private static final String ROW_BYTES = WITH_VERSIONS + """
             SELECT COALESCE(sum(bytes), 0) FROM (
-                SELECT %1$d + %2$d * octet_length(key) + COALESCE(pg_column_size(attributes), 0) + COALESCE(
-                       (SELECT %1$d + pg_column_size(properties) FROM directory.dead_properties
+                SELECT %1$d + %2$d * octet_length(key) + COALESCE(octet_length(attributes::text), 0) + COALESCE(
+                       (SELECT %1$d + octet_length(properties::text) FROM directory.dead_properties
                          WHERE space = source AND entry = old), 0) FROM entries
                  UNION ALL
                 SELECT %3$s FROM versions) AS added (bytes)"""

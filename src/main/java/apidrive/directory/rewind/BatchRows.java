@@ -16,6 +16,7 @@ import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.RowUsage;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Places;
 import apidrive.directory.history.Quota;
@@ -110,11 +111,11 @@ final class BatchRows {
             switched AS (
                 UPDATE directory.entry SET version = next, stored_at = now
                   FROM chosen, given WHERE entry.ctid = file_row)
-            SELECT entry, octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata),
+            SELECT entry, %s,
                    (SELECT size FROM directory.content WHERE space = chosen.space AND content = chosen.content)
                    - (SELECT size * retires::integer FROM directory.content
                        WHERE space = chosen.space AND content = current_content)
-              FROM chosen""";
+              FROM chosen""".formatted(RowUsage.VERSION_TEXTS);
 
     /**
      * A file or folder as it is now.

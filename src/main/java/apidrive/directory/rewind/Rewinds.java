@@ -217,8 +217,10 @@ public final class Rewinds {
         Past.oldest(connection, folder.space(), caller, now);  // a password reset may have come during the comparison
         Rewind rewind = find(connection, folder.space());
         if (!rewind.isFinished()) {
-            ChangeTable.add(connection, caller, now, Event.of(Action.REWIND,
-                    EntryPath.of(PathLookup.find(connection, folder, caller))).withDetail(past.moment().toString()));
+            Event start = Event.of(Action.REWIND, EntryPath.of(PathLookup.find(connection, folder, caller)))
+                    .withDetail(past.moment().toString());
+            ChangeTable.add(connection, caller, now, start);
+            RowUsage.add(connection, folder.space(), RowUsage.ROW_BYTES + start.textBytes());
         }
         return rewind;
     }

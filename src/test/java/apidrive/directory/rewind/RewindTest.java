@@ -130,6 +130,34 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void overwriting_rewound_copies_cannot_multiply_the_quota() {
+        put(ada, "ada/seed", 500);
+        List<Instant> moments = IntStream.range(0, 10).mapToObj(n -> {
+            directory.copy(path("ada/seed"), Optional.empty(), path("ada/" + n + "/file"), ada, NONE, false);
+            Instant moment = directory.now();
+            trash.add(path("ada/" + n + "/file"), ada, NONE);
+            return moment;
+        }).toList();
+        IntStream.range(0, 10).forEach(n -> rewind("ada/" + n + "/", moments.get(n)));
+
+        assertThatThrownBy(() -> IntStream.range(0, 10).forEach(n -> put(ada, "ada/" + n + "/file", 499 - n)))
+                .matches(QUOTA_EXCEEDED::matches);
+        assertThat(database.number("SELECT sum(size) FROM directory.content")).isBetween(2_500L, 3_000L);
+    }
+
+    @Test
+    void its_row_of_the_log_counts_even_if_no_step_runs() {
+        Instant moment = directory.now();
+        put(ada, "ada/file", 10);
+        String rows = "SELECT sum(added) FROM directory.row_usage";
+        long before = database.number(rows);
+
+        startAndDie(moment);
+
+        assertThat(database.number(rows)).isGreaterThan(before);
+    }
+
+    @Test
     void moves_from_another_space_cannot_multiply_the_quota_while_the_history_is_not_cut() {
         assertThatThrownBy(() -> IntStream.range(0, 10).forEach(number -> {
             put(bob, "bob/file", 900 + number);
