@@ -305,7 +305,7 @@ public final class Accounts {
     public void delete(String name, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
             Account account = lockForRevocation(connection, name);
-            Members.removeCreatorsOfMovedShares(connection, account, actor);
+            Suspension.inheritMovedShares(connection, account.id());
             Spaces.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);
         });

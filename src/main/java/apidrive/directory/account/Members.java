@@ -48,11 +48,6 @@ public final class Members {
     /** A manager can add any person, and could keep that person locked by waiting for a slow change of its own. */
     private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofMillis(400));
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
-    private static final String CREATOR_OF_MOVED_SHARE = """
-            SELECT person.name FROM directory.membership JOIN directory.account AS person ON person.account = member
-              JOIN directory.space AS team ON team.account = group_id
-             WHERE group_id = ? AND EXISTS (
-                   SELECT FROM directory.origin WHERE origin.account = member AND first_space = team.space) LIMIT 1""";
     private static final String NOTED_SHARES = """
             SELECT sum((SELECT count(*) FROM directory.share WHERE subject = 'account ' || team))
               FROM unnest(?::uuid[]) AS team""";
@@ -157,21 +152,6 @@ public final class Members {
         Audit.recordSuccess(connection, actor,
                 role.isEmpty() ? "remove-member" : old.isEmpty() ? "add-member" : "change-role",
                 group.name() + " " + member.name() + role.map(given -> " " + given.text()).orElse(""));
-    }
-
-    /**
-     * Prepares the deletion of a group, which forgets who added its members. The shares that have left its space
-     * pass to those accounts first, as at any removal, so that their reset still finds them.
-     */
-    static void removeCreatorsOfMovedShares(Connection connection, Account group, Audit.Actor actor)
-            throws SQLException {
-        while (true) {
-            Optional<String> next = Sql.first(connection, CREATOR_OF_MOVED_SHARE, row -> row.getString(1), group.id());
-            if (next.isEmpty()) {
-                return;
-            }
-            set(connection, group.name(), next.get(), Optional.empty(), actor);
-        }
     }
 
     /**

@@ -198,7 +198,7 @@ public final class Passwords {
             factors.verify(owner, code, device.client());
         }
         String hash = hash(password);
-        return new PriorityTransaction(database, owner.isAdministrator()).call(connection -> {
+        return new PriorityTransaction(database, owner.name(), owner.isAdministrator()).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.holder(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {

@@ -1,6 +1,10 @@
 package apidrive.directory.account;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 import apidrive.common.batch.Client;
@@ -23,13 +27,14 @@ import org.slf4j.LoggerFactory;
  * finds a deadlock before PostgreSQL does, and cancels the other statement. That statement waits for a lock, so it is
  * never a commit. One order for all locks was rejected as the only defence: each cascading deletion has its own.
  *
- * @param isByAdministrator such transactions run one at a time, and have priority over those of other accounts
+ * @param ownSpace that of the ordinary account that acts. Empty for an administrator, whose transactions run one at a
+ *                 time, and have priority over those of other accounts
  */
-public record PriorityTransaction(Database database, boolean isByAdministrator) {
+public record PriorityTransaction(Database database, Optional<String> ownSpace) {
     private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
-    private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(4);
+    private static final Duration FIRST_TRY = Duration.ofSeconds(4);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
     private static final int ATTEMPTS = 10;  // an opponent must win each of them
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
@@ -47,24 +52,27 @@ public record PriorityTransaction(Database database, boolean isByAdministrator) 
              WHERE waits_for = ? AND blocker NOT IN (
                    SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ?::integer AND granted)""";
 
+    PriorityTransaction(Database database, String name, boolean isAdministrator) {
+        this(database, isAdministrator ? Optional.empty() : Optional.of(name));
+    }
+
     PriorityTransaction(Database database, Audit.Actor actor) {
-        this(database, actor.isAdministrator());
+        this(database, actor.name(), actor.isAdministrator());
     }
 
     PriorityTransaction(Database database, Identity client) {
-        this(database, client.isAdministrator());
+        this(database, client.name(), client.isAdministrator());
     }
 
     public static PriorityTransaction ofAdministrator(Database database) {
-        return new PriorityTransaction(database, true);
+        return new PriorityTransaction(database, Optional.empty());
     }
 
     /** Runs the work like {@link Database#inTransaction}, and again if it was cancelled. */
     public <T> T call(Database.Work<T> work) {
         for (int attempt = 1; ; attempt++) {
-            Database.Work<T> limited = isByAdministrator ? work : sparingGroups(work, attempt == 1);
             try {
-                return Client.callWithoutTimeout(() -> attempt(limited));
+                return Client.callWithoutTimeout(() -> attempt(work));
             } catch (SqlFailure e) {
                 if (attempt == ATTEMPTS || !e.is(SqlFailure.QUERY_CANCELED)) {
                     throw e;
@@ -75,27 +83,33 @@ public record PriorityTransaction(Database database, boolean isByAdministrator) 
 
     /**
      * An account can make its own revocation slow, and so keep the spaces of its groups locked. Therefore only a short
-     * first attempt locks them, and later ones rely on winning their deadlocks.
+     * first try locks them, and the second relies on winning its deadlocks. The own space stays locked in between,
+     * so that an intruder's change of the password cannot get ahead.
      */
-    private static <T> Database.Work<T> sparingGroups(Database.Work<T> work, boolean isFirstAttempt) {
-        return connection -> {
-            if (isFirstAttempt) {
-                TimeLimit.setStatementTimeout(connection, FIRST_ATTEMPT);
-                return TimeLimit.run(connection, FIRST_ATTEMPT, work);
+    private <T> T runSparingGroups(Connection connection, Database.Work<T> work) throws SQLException {
+        Spaces.stopChanges(connection, ownSpace.orElseThrow());
+        Savepoint start = connection.setSavepoint();
+        try {
+            TimeLimit.setStatementTimeout(connection, FIRST_TRY);
+            return TimeLimit.run(connection, FIRST_TRY, work);
+        } catch (SQLException e) {
+            if (!SqlFailure.QUERY_CANCELED.equals(e.getSQLState())) {
+                throw e;
             }
+            connection.rollback(start);  // releases the later locks, and restores the timeout
             Spaces.lockOnlyOwnForRevocation(connection);
             return work.on(connection);
-        };
+        }
     }
 
     private <T> T attempt(Database.Work<T> work) {
         return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
             int backend =
-                    Sql.first(connection, BEGIN, row -> row.getInt(1), isByAdministrator, LOCK_CLASS).orElseThrow();
+                    Sql.first(connection, BEGIN, row -> row.getInt(1), ownSpace.isEmpty(), LOCK_CLASS).orElseThrow();
             CountDownLatch ended = new CountDownLatch(1);
             Threads.start("deadlock-check", () -> winDeadlocks(backend, ended));
             try {
-                T result = work.on(connection);
+                T result = ownSpace.isEmpty() ? work.on(connection) : runSparingGroups(connection, work);
                 Sql.run(connection, DATE_RESETS);
                 return result;
             } finally {

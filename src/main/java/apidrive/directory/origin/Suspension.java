@@ -1,6 +1,7 @@
 package apidrive.directory.origin;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -102,6 +103,23 @@ public final class Suspension {
                    * (3 + cardinality(sponsors) + (SELECT count(*) FROM directory.origin
                                                     WHERE person = me.account AND space = team.space))
               FROM directory.account AS me, directory.space AS team WHERE me.account = ? AND team.account = ?""";
+    /** The heirs are the accounts that added the creator of a share, also through other managers. */
+    private static final String INHERIT_MOVED = """
+            WITH RECURSIVE heir (number, space, account) AS (
+                SELECT number, first_space, account FROM directory.origin
+                 WHERE first_space = (SELECT space FROM directory.space WHERE account = ?) AND NOT needs_review
+                 UNION
+                SELECT heir.number, heir.space, given.account FROM heir JOIN directory.origin AS given
+                    ON given.person = heir.account AND given.space = heir.space AND kind IN ('role', 'member'))
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential_kind,
+                                          credential_name, created_at, saved)
+            SELECT DISTINCT ON (target, heir.account)
+                   kind, target, origin.space, heir.account, actor, client, false, credential_kind, credential_name,
+                   created_at, saved
+              FROM heir JOIN directory.origin USING (number)
+             WHERE heir.account IS NOT NULL AND NOT EXISTS (
+                   SELECT FROM directory.origin AS same
+                    WHERE (same.target, same.space, same.account) = (origin.target, origin.space, heir.account))""";
     private static final String SHOW_ROLES = """
             INSERT INTO directory.origin (kind, target, space, actor, client, needs_review, credential_kind,
                                           credential_name, created_at)
@@ -152,6 +170,9 @@ public final class Suspension {
             + " AND (SELECT is_disabled OR NOT is_administrator FROM directory.account WHERE account = creator)";
 
     private record FormerMember(UUID account, int space) {
+        static FormerMember of(ResultSet row) throws SQLException {
+            return new FormerMember(row.getObject(1, UUID.class), row.getInt(2));
+        }
     }
 
     private Suspension() {
@@ -244,6 +265,14 @@ public final class Suspension {
         Sql.run(connection, HAND_OVER, account);
     }
 
+    /**
+     * Lets those who added the members of a group answer for the shares that have moved out of it. Call it before the
+     * group is deleted, which forgets who that was. Does nothing for the id of a person.
+     */
+    public static void inheritMovedShares(Connection connection, UUID group) throws SQLException {
+        Sql.run(connection, INHERIT_MOVED, group);
+    }
+
     /** Estimates how many rows {@link #ofLostRights} writes if an account loses its role in a group. */
     public static long rowsOfLostRole(Connection connection, UUID account, UUID group) throws SQLException {
         return Sql.first(connection, ROWS_OF_LOST_ROLE, row -> row.getLong(1), account, group).orElse(0L);
@@ -286,8 +315,7 @@ public final class Suspension {
         }
         Effects.SUSPEND.apply(connection, rows);
         List<Effects.Row> roles = rows.stream().filter(row -> row.kind() == OriginKind.ROLE).toList();
-        return roles.isEmpty() ? List.of() : Sql.rows(connection, LOCK_PEOPLE,
-                row -> new FormerMember(row.getObject(1, UUID.class), row.getInt(2)),
+        return roles.isEmpty() ? List.of() : Sql.rows(connection, LOCK_PEOPLE, FormerMember::of,
                 Sql.array(connection, "bigint", roles, Effects.Row::number));
     }
 }

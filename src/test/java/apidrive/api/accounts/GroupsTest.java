@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Accounts;
@@ -157,13 +158,32 @@ class GroupsTest {
             Accounts.lock(slow, editor.name());
             CompletableFuture<Reply> reset = node.directory().startWaiting(1,
                     () -> stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", PASSWORD));
+            CompletableFuture<Reply> thief = CompletableFuture.supplyAsync(() -> editor.browser().json("PUT",
+                    "/api/drive/account/password", "OldPassword", PASSWORD, "Password", "taken over by a thief"),
+                    task -> Threads.start("thief", task));
 
             assertThat(CompletableFuture.runAsync(() -> manager.browser().put(file + "2", "text").is(201)))
                     .succeedsWithin(Duration.ofSeconds(20));
             slow.rollback();
             reset.join().ok();
+            assertThat(thief.join().status()).isIn(401, 403);
         }
         stranger.get(link).is(404);
+    }
+
+    @Test
+    void a_removal_that_waits_until_its_session_has_ended_changes_nothing() throws SQLException {
+        try (Connection slow = node.directory().superuser().getConnection()) {
+            slow.setAutoCommit(false);
+            Accounts.lock(slow, team);
+            CompletableFuture<Reply> removal =
+                    node.directory().startWaiting(1, () -> manager.browser().delete(member(editor)));
+            reset(manager);
+            slow.rollback();
+
+            removal.join().is(401);
+        }
+        editor.browser().get(file).is(200);
     }
 
     @Test
