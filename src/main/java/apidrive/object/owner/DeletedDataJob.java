@@ -125,7 +125,7 @@ public final class DeletedDataJob implements Job {
     }
 
     /**
-     * Throws QUOTA_EXCEEDED if the last step found that the payer may not begin another upload. Waits while its excess
+     * Throws QUOTA_EXCEEDED if the last step found that the payer may not upload further bytes. Waits while its excess
      * is being freed, and throws BUSY if that takes too long.
      */
     void requireAllowed(Owner payer) {

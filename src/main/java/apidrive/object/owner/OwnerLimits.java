@@ -82,6 +82,8 @@ public final class OwnerLimits {
         return new Reservation(room == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
+                deleted.requireAllowed(client);
+                deleted.requireAllowed(space);
                 if (!tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
                     throw QUOTA_EXCEEDED.because("your running uploads together do not fit into the quota; delete "
                             + "files, or ask an administrator for more space");
@@ -109,6 +111,7 @@ public final class OwnerLimits {
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
+                deleted.requireAllowed(owner);  // again: a client can have many uploads admitted before it sends
                 begin(owner, bytes, this::refresh);
             }
 

@@ -12,7 +12,7 @@ import apidrive.common.wire.BulkFilter;
 public final class Reservation implements AutoCloseable {
     /** Where the bytes are counted. */
     interface Counter {
-        /** Throws QUOTA_EXCEEDED. */
+        /** May wait. Throws QUOTA_EXCEEDED and BUSY. */
         void add(long bytes);
 
         void subtract(long bytes);

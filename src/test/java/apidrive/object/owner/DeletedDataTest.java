@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
+import java.net.Socket;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -18,11 +22,6 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 
 import apidrive.app.TestNode;
 import apidrive.cluster.release.PendingReleases;
@@ -37,6 +36,10 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Clients with a limit that store and delete, or never finish. The drive has 52 MB. */
 class DeletedDataTest {
@@ -260,6 +263,26 @@ class DeletedDataTest {
                 eve.post("/api/drive/upload", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1"))
                 .map(Reply::status)).containsOnly(507);
         from(5).put("/api/drive/object", "more").is(201);
+    }
+
+    @Test
+    void an_upload_that_was_admitted_in_advance_stops_like_new_ones() throws IOException {
+        try (Socket upload = new Socket(node.uri("").getHost(), node.uri("").getPort())) {
+            upload.setSoTimeout(60_000);
+            upload.getOutputStream().write(("PUT /api/drive/object HTTP/1.1\r\nHost: " + node.uri("").getAuthority()
+                    + "\r\nX-Forwarded-For: 192.0.2.44\r\nContent-Length: 4\r\nExpect: 100-continue\r\n\r\n")
+                    .getBytes(UTF_8));
+            BufferedReader answer = new BufferedReader(new InputStreamReader(upload.getInputStream(), UTF_8));
+            assertThat(answer.readLine()).contains(" 100");
+            node.directory().execute(
+                    "INSERT INTO directory.release_count VALUES ('address 192.0.2.44/32', current_date, 1000000)");
+            await().until(() -> from(44).put("/api/drive/object", "new").status() == 507);
+
+            upload.getOutputStream().write("late".getBytes(UTF_8));
+
+            assertThat(answer.lines().filter(line -> line.startsWith("HTTP/")).findFirst().orElseThrow())
+                    .contains(" 507");
+        }
     }
 
     @Test
