@@ -61,10 +61,9 @@ public final class PieceMover {
         if (version.inline().isPresent() || tables.sets().isLocked(object)) {
             return;
         }
-        if (tables.policies().hasTooManyRetired(object.space())) {
-            throw QUOTA_EXCEEDED.because("the stores still keep too many of your deleted files; try again in two "
-                    + "days, or ask an administrator for a larger quota");
-        }
+        tables.policies().refusal(object.space()).ifPresent(refusal -> {
+            throw refusal;
+        });
         Bulkhead.Permit permit = moves.acquire();
         try (permit) {
             Move move = begin(object, layout, true)

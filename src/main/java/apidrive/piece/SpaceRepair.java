@@ -38,6 +38,7 @@ final class SpaceRepair implements ParallelJob.Task {
     private final RepairDelays delays;
     private final Deque<Pieces.StripeId> due = new ArrayDeque<>();
     private Optional<Pieces.StripeId> after = Optional.empty();
+    private boolean usesOwnStores;
 
     SpaceRepair(int space, PieceTables tables, StripeReader reader, StripeWriter writer, RepairDelays delays) {
         this.space = space;
@@ -55,6 +56,7 @@ final class SpaceRepair implements ParallelJob.Task {
                     .filter(store -> delays.needsEvacuation(store, now)).map(Store::id).toList();
             due.addAll(tables.pieces().toRepair(space, toEvacuate, after, PAGE));
             after = Optional.ofNullable(due.peekLast());
+            usesOwnStores = !due.isEmpty() && !tables.deletions().areTooMany(space);
             return due.isEmpty() ? IDLE : Duration.ZERO;
         }
         Pieces.StripeId next = due.remove();
@@ -71,7 +73,8 @@ final class SpaceRepair implements ParallelJob.Task {
     /** Returns whether it replaced a piece. */
     private boolean repair(Stripe stripe, Instant now) {
         PieceSet set = stripe.set();
-        List<Store> usable = tables.stores().usableBy(set.space(), set.layout().location());
+        List<Store> usable = tables.stores().usableBy(set.space(), set.layout().location()).stream()
+                .filter(store -> usesOwnStores || store.space().isEmpty()).toList();
         List<Store> used = stripe.pieces().stream().filter(piece -> !needsRepair(piece, now))
                 .map(piece -> piece.place().orElseThrow().store()).toList();
         int spare = StoreChoice.rank(set.id(), usable, used, stripe.pieces().get(0).size()).size();

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.cluster.release.DeletionPause;
 import apidrive.common.batch.Client;
@@ -132,6 +133,37 @@ class PieceJobsIT {
 
         space.stores.subList(2, 4).forEach(FaultyStore::loseAll);
         assertThat(space.read(file)).isEqualTo(SMALL);
+    }
+
+    @Test
+    void nothing_moves_while_the_rows_of_the_space_are_at_their_limit() {
+        written(2, TWO_COPIES, SMALL);
+        space.put("next", SMALL);
+        space.database.execute("UPDATE directory.row_usage SET counted = 1e10");
+
+        space.pass(MINUTE);
+
+        assertThat(space.keys()).hasSize(2);
+    }
+
+    @Test
+    void stores_that_delete_nothing_get_no_further_pieces_until_they_do() {
+        moved(2, TWO_COPIES, SMALL);
+        space.put("next", SMALL);
+        space.database.execute("""
+                UPDATE directory.space SET quota = 5000, used = 0 WHERE name = 'ada';
+                UPDATE directory.piece SET is_damaged = true WHERE number = 0;
+                INSERT INTO directory.piece_deletion (store, key, due_at)
+                SELECT store, gen_random_uuid(), 'infinity' FROM directory.store, generate_series(1, 130000)""");
+        space.restartJobs();
+
+        Stream.of("piece-move", "piece-repair").map(space::job).forEach(space::finish);
+        assertThat(space.keys()).hasSize(2);
+
+        space.database.execute("TRUNCATE directory.piece_deletion");
+        space.restartJobs();
+        Stream.of("piece-move", "piece-repair").map(space::job).forEach(space::finish);
+        assertThat(space.keys()).hasSize(5);
     }
 
     @Test

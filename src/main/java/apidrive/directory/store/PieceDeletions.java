@@ -136,6 +136,11 @@ public final class PieceDeletions {
         return database.first(COUNT, row -> row.getLong(1), store.id(), store.space().orElse(null)).orElseThrow();
     }
 
+    /** Whether the space's own stores have so many keys to delete that they may get no further pieces. */
+    public boolean areTooMany(int space) {
+        return database.inTransactionByIndex(connection -> PieceLimits.hasTooManyDeletions(connection, space));
+    }
+
     /** Makes the deletions of a store due by this time at the latest. */
     public void expedite(UUID store, Instant dueBy) {
         database.update(EXPEDITE, dueBy, store, dueBy);

@@ -17,6 +17,7 @@ import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -84,6 +85,11 @@ public final class PieceSets {
     private static final String ACTIVATE = """
             UPDATE directory.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
+    private static final String ANY_TO_SHARE = """
+            SELECT FROM unnest(?::uuid[]) AS moved (id), LATERAL (
+                   SELECT FROM directory.piece_set
+                    WHERE content = id AND space = ? AND state = 'active' AND release_at IS NULL LIMIT 1) AS found
+             LIMIT 1""";
     /** The locks keep the chunks from being released, and the pieces from being replaced, before the commit. */
     private static final String SHARE = """
             WITH given AS (SELECT ?::integer AS source, ?::integer AS target),
@@ -232,8 +238,14 @@ public final class PieceSets {
     /**
      * Gives the space {@code to} sets with the pieces that {@code from} has of these contents, unless their chunks
      * still exist. A piece is deleted in its store when no space has it any more. Returns the rows that this costs.
+     * Throws QUOTA_EXCEEDED if there are such pieces, and {@code to} may get no further ones.
      */
     public static int share(Connection connection, int from, int to, Array contents) throws SQLException {
+        Optional<ProblemException> refusal = Sql.first(connection, ANY_TO_SHARE, row -> true, contents, from).isEmpty()
+                ? Optional.empty() : PieceLimits.refusal(connection, to);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
         return Sql.first(connection, SHARE, row -> row.getInt(1), from, to, contents).orElseThrow();
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -63,14 +64,6 @@ public final class StoragePolicies {
               FROM page LEFT JOIN directory.piece_set
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
              ORDER BY page.pin""".formatted(PieceSet.isInSuspendedStore("piece_set"), PieceSet.isLocked("page"));
-
-    /** A tiny piece takes 2 KiB for its rows, and a quota below 16 MB counts as 16 MB. */
-    private static final String HAS_TOO_MANY_RETIRED = """
-            SELECT FROM directory.space
-             WHERE space = ? AND quota IS NOT NULL AND GREATEST(quota, 16000000) < (
-                   SELECT sum(piece.size * data_pieces + 2048) / 2
-                     FROM directory.piece_set JOIN directory.piece USING (space, piece_set)
-                    WHERE piece_set.space = space.space AND state = 'retired' AND number = 0)""";
 
     /** An object, and the layout that it should move to; empty if it should stay as it is. */
     public record Candidate(Movable object, Optional<Layout> target) {
@@ -136,21 +129,20 @@ public final class StoragePolicies {
 
     /**
      * Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. While
-     * the space {@linkplain #hasTooManyRetired has too many retired pieces}, only suspended and locked ones move.
+     * the space {@linkplain #refusal may get no further pieces}, only suspended and locked ones move.
      */
     public List<Candidate> candidates(int space, StoragePolicy policy, UUID after, int limit, Instant now) {
         List<Candidate> page = page(space, after, limit, row -> candidate(row, space, Optional.of(policy), now));
-        return page.stream().anyMatch(candidate -> candidate.target().isPresent()) && hasTooManyRetired(space)
+        return page.stream().anyMatch(candidate -> candidate.target().isPresent()) && refusal(space).isPresent()
                 ? page(space, after, limit, row -> candidate(row, space, Optional.empty(), now)) : page;
     }
 
     /**
-     * Whether the pieces of moved and deleted files, which stay for the restore window, hold more than twice the
-     * quota. Without this limit, changing the policy back and forth would fill all stores.
+     * Returns a QUOTA_EXCEEDED if the space has too many old pieces or rows to get further ones. Without this limit,
+     * changing the policy back and forth would fill all stores.
      */
-    public boolean hasTooManyRetired(int space) {
-        return database.inTransactionByIndex(connection ->
-                Sql.first(connection, HAS_TOO_MANY_RETIRED, row -> true, space)).isPresent();
+    public Optional<ProblemException> refusal(int space) {
+        return database.inTransactionByIndex(connection -> PieceLimits.refusal(connection, space));
     }
 
     private List<Candidate> page(int space, UUID after, int limit, Sql.Reader<Candidate> reader) {
