@@ -103,7 +103,8 @@ public final class DtfcFiles {
         Optional<DtfcFile> content = find(sha512, caller);
         content.ifPresent(found -> {
             condition.accept(found);
-            tombstones.recordDelete(sha512, caller.owner());
+            boolean isFile = drives.withoutUploads(caller).find(path(sha512)).isPresent();
+            tombstones.recordDelete(sha512, caller.owner(), isFile);
             deleteFile(sha512, caller, Precondition.NONE);
         });
         return content;
@@ -125,7 +126,7 @@ public final class DtfcFiles {
             }
         });
         if (isDeleted) {
-            tombstones.recordDelete(sha512, Owner.OPERATOR);
+            tombstones.recordDelete(sha512, Owner.OPERATOR, true);
         }
         return isDeleted;
     }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
@@ -31,10 +32,12 @@ public final class Tombstones {
     private static final String FIND_NAME = "SELECT sha512 FROM directory.dtfc_name WHERE name = ?";
 
     private final Database database;
+    private final Function<Owner, Database.Step> requireRoom;
 
-    /** {@code database} is the directory's database. */
-    public Tombstones(Database database) {
+    /** {@code database} is the directory's database. {@code requireRoom} throws if an owner has stored too much. */
+    public Tombstones(Database database, Function<Owner, Database.Step> requireRoom) {
         this.database = database;
+        this.requireRoom = requireRoom;
     }
 
     public Optional<Tombstone> find(String sha512) {
@@ -52,10 +55,16 @@ public final class Tombstones {
                 connection.createArrayOf("bytea", hashes))));
     }
 
-    /** Notes that a client deleted the bytes, and removes their file names. */
-    void recordDelete(String sha512, Owner owner) {
+    /**
+     * Notes that a client deleted the bytes, and removes their file names. Throws QUOTA_EXCEEDED if the owner has no
+     * room for that row, unless it also deletes a file.
+     */
+    void recordDelete(String sha512, Owner owner, boolean deletesFile) {
         database.inTransaction(connection -> {
             Sql.run(connection, SET_IF_ABSENT, bytes(sha512), Tombstone.DELETED.status(), owner.id());
+            if (!deletesFile) {
+                requireRoom.apply(owner).on(connection);
+            }
             return Sql.run(connection, DELETE_NAMES, bytes(sha512));
         });
     }
