@@ -42,6 +42,8 @@ public final class LockRows {
              WHERE space = ? AND (path = ? OR right(path, 1) IN ('', '/') AND starts_with(?, path)
                                   OR ? AND starts_with(path, ?)) AND
             """ + IS_VALID;
+    /** Leaves out the locks of higher folders that cover nothing below them. There can be thousands of those. */
+    private static final String RELEVANT = ABOVE_OR_BELOW + " AND (is_recursive OR starts_with(path, ?))";
     private static final String DELETE = "DELETE FROM directory.lock WHERE space = ? AND token = ?";
 
     private LockRows() {
@@ -56,9 +58,15 @@ public final class LockRows {
         return locks.stream().filter(lock -> lock.covers(path)).toList();
     }
 
-    /** Returns at least the locks on a path, above it and below it. */
+    /** Returns at least the locks that apply to a path or to its folder, and those below it. */
     public static List<Lock> around(Connection connection, int space, FilePath path) throws SQLException {
         return read(connection, space, path, path.isFolder());
+    }
+
+    /** Whether there is a lock on a path, on any folder above it, or below it. */
+    public static boolean isAnyAround(Connection connection, int space, FilePath path) throws SQLException {
+        return Sql.first(connection, ABOVE_OR_BELOW + " LIMIT 1", row -> true, space, path.toString(),
+                path.toString(), path.isFolder(), path.toString()).isPresent();
     }
 
     /** Throws FILE_LOCKED unless the locks let the caller write this file, or add a name to this folder. */
@@ -117,9 +125,10 @@ public final class LockRows {
 
     private static List<Lock> read(Connection connection, int space, FilePath path, boolean includesBelow)
             throws SQLException {
-        return Sql.rows(connection, ABOVE_OR_BELOW, row -> new Lock(row.getObject(1, UUID.class),
+        return Sql.rows(connection, RELEVANT, row -> new Lock(row.getObject(1, UUID.class),
                 FilePath.parse(path.space(), row.getString(2)), row.getBoolean(3), row.getBoolean(4), row.getString(5),
                 Optional.ofNullable(row.getString(6)), Duration.ofSeconds(row.getLong(7))),
-                space, path.toString(), path.toString(), includesBelow, path.toString());
+                space, path.toString(), path.toString(), includesBelow, path.toString(),
+                path.isTop() ? "" : path.parent().toString());
     }
 }

@@ -61,7 +61,8 @@ public final class ZipArchive implements AutoCloseable {
     public void add(List<String> selection) {
         reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum());
         Set<String> missing = new HashSet<>(selection);
-        drive.listAll(folder, "", false).forEach(entry -> {
+        drive.listAll(folder, "", false).takeWhile(entry -> !missing.isEmpty()).forEach(entry -> {
+            Client.current().ifPresent(Client::shareProcessors);
             if (missing.remove(entry.path())) {
                 add(entry);
                 if (entry.isFolder()) {

@@ -30,6 +30,7 @@ public record UploadRequest(Label label, UploadPreconditions condition, long len
     public static final String REPR_DIGEST = "Repr-Digest";
     private static final List<String> DIGESTS = List.of(REPR_DIGEST, "Content-Digest");
     private static final Pattern SHA256 = Pattern.compile("sha-256=:([A-Za-z0-9+/=]+):");
+    private static final int MAX_TAGS = 8;  // the node asks all its peers for each
     private static final Pattern TAG = Pattern.compile("(?:W/)?\"([0-9A-Fa-f]{64})\"");
 
     /** Parses a request; {@code name} is from the query, or null. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE. */
@@ -70,8 +71,12 @@ public record UploadRequest(Label label, UploadPreconditions condition, long len
         Optional<Digest> expected = DIGESTS.stream().map(request::getHeader).filter(Objects::nonNull)
                 .flatMap(field -> matches(SHA256, field)).map(found -> sha256(found.group(1))).findFirst();
         String ifNoneMatch = Optional.ofNullable(request.getHeader(HttpHeaders.IF_NONE_MATCH)).orElse("");
+        List<Digest> tags = matches(TAG, ifNoneMatch).flatMap(tag -> Digest.parse(tag.group(1)).stream()).toList();
+        if (tags.size() > MAX_TAGS) {
+            throw MALFORMED.because("If-None-Match has at most " + MAX_TAGS + " hashes in an upload");
+        }
         return new UploadPreconditions(expected, Optional.empty(), Optional.empty(), ifNoneMatch.strip().equals("*"),
-                matches(TAG, ifNoneMatch).flatMap(tag -> Digest.parse(tag.group(1)).stream()).toList());
+                tags);
     }
 
     private static Stream<MatchResult> matches(Pattern pattern, String field) {

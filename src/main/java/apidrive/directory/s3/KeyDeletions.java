@@ -141,7 +141,7 @@ public final class KeyDeletions {
         Event event = Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
                 deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent())));
         change.log(ruleId.map(id -> event.withDetail("rule " + id)).orElse(event));
-        if (!file.state().hasLocks() || LockRows.around(change.connection(), found.space(), found.path()).isEmpty()) {
+        if (!file.state().hasLocks() || !LockRows.isAnyAround(change.connection(), found.space(), found.path())) {
             leftFolders.add(EntryPath.of(found).first(found.entries().size() - (found.exists() ? 2 : 1)));
         }
         return marker;

@@ -18,12 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.common.sql.Sql;
@@ -35,6 +29,12 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import com.google.common.hash.Hashing;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The limits of addresses and accounts, and the removal of what addresses have stored, on a drive with accounts. */
 class StrangersTest {
@@ -130,6 +130,29 @@ class StrangersTest {
         assertThat(Stream.of("shared/deep/own.txt", "shared/deep/", "alone/")
                 .map(path -> bob.status("GET", FILES + "public/" + path))).containsOnly(404);
         assertThat(admin.get("strangers").all("Largest.Client")).containsExactly("192.0.2.2/32");
+    }
+
+    @Test
+    void a_full_address_can_delete_a_file_of_dtfc_but_cannot_hide_other_objects() {
+        String file = eve.put("/dtfc/own", random(9)).document().text("sha512").orElseThrow();
+        byte[] object = random(9);
+        bob.put("/api/drive/object", object).is(201);
+        node.directory()
+                .execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', NULL, 0, 2e7, 0, 0)");
+        try {
+            eve.delete("/dtfc/" + Hashing.sha512().hashBytes(object)).is(507);
+            assertThat(eve.delete("/dtfc/" + file).status()).isLessThan(300);
+        } finally {
+            node.directory()
+                    .execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', NULL, 0, -2e7, 0, 0)");
+        }
+    }
+
+    @Test
+    void an_upload_cannot_ask_for_many_hashes() {
+        String tags = ("\"" + "a".repeat(64) + "\", ").repeat(9);
+
+        eve.put("/api/drive/object", random(9), "If-None-Match", tags).is(400);
     }
 
     @Test

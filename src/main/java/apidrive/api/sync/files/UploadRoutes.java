@@ -1,5 +1,6 @@
 package apidrive.api.sync.files;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
@@ -7,11 +8,14 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
-import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,9 +26,11 @@ import apidrive.api.dav.DavRequest;
 import apidrive.api.dav.PutBody;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
+import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
@@ -59,6 +65,8 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
     private static final String TOTAL_LENGTH = "OC-Total-Length";
     /** Stands for the file in the list of unfinished uploads, until the app names it. */
     private static final String UNKNOWN_FILE = "(upload of a sync app)";
+    private static final Set<UUID> COMPLETING = ConcurrentHashMap.newKeySet();
+    private static final Duration COMPLETION_RETRY = Duration.ofSeconds(5);
 
     @Override
     public Map<String, Route> routes() {
@@ -95,7 +103,7 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         Caller caller = request.tree().caller();
         if (part.equals(".file")) {
             request.call().requireMethod("MOVE");
-            return complete(request, uploads.get(name, caller));
+            return completeAlone(request, uploads.get(name, caller));
         }
         request.call().requireMethod("PUT", "DELETE");
         Multipart upload = uploads.get(name, caller);
@@ -147,6 +155,18 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         });
     }
 
+    /** Otherwise small requests could occupy all permits for downloads, each by reading the same large upload. */
+    private Answer completeAlone(TreeRequest request, Multipart upload) throws IOException {
+        if (!COMPLETING.add(upload.id())) {
+            throw BUSY.because("another request is completing this upload", COMPLETION_RETRY);
+        }
+        try {
+            return complete(request, upload);
+        } finally {
+            COMPLETING.remove(upload.id());
+        }
+    }
+
     private Answer complete(TreeRequest request, Multipart upload) throws IOException {
         Caller caller = request.tree().caller();
         DavRequest file = TreeRoutes.upload(dav, request, request.urls().destinationText(request.http()));
@@ -186,7 +206,10 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         try (RangeReader parts = joiner.read(sent)) {
             PutBody bytes = new PutBody(request.http(), parts.stream(), length);
             bytes.hasher().add(Digest.begin("SHA-1"));
-            bytes.transferTo(OutputStream.nullOutputStream());
+            byte[] buffer = new byte[Chunk.MAX_BYTES];
+            while (bytes.read(buffer) >= 0) {
+                Client.current().ifPresent(Client::shareProcessors);
+            }
             return Optional.of(bytes.hasher().digest("SHA-1"));
         } catch (ProblemException e) {
             if (DIGEST_MISMATCH.matches(e)) {

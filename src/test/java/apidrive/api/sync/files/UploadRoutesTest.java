@@ -3,14 +3,20 @@ package apidrive.api.sync.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
+import apidrive.directory.Spaces;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.http.FileUrl;
 import apidrive.testing.Reply;
@@ -126,6 +132,23 @@ class UploadRoutesTest {
         TestFiles.share(ada.browser(), ada.name() + "/inbox/", "With", bob.name(), "Rights", List.of("read"));
         assertThat(second.write("2", "def")).isEqualTo(404);
         assertThat(ada.list("inbox/", "oc:size")).containsOnly(entry("file", "3"));
+    }
+
+    @Test
+    void only_one_request_at_a_time_completes_an_upload() throws SQLException {
+        begin(ada).write("1", "abc");
+        try (Connection slow = node.directory().superuser().getConnection()) {
+            slow.setAutoCommit(false);
+            Spaces.stopChanges(slow, ada.name());
+            Supplier<CompletableFuture<Integer>> start = () -> CompletableFuture.supplyAsync(
+                    () -> finish(ada, "file").status(), task -> Threads.start("completion", task));
+            CompletableFuture<Integer> one = start.get();
+            CompletableFuture<Integer> other = start.get();
+
+            assertThat(CompletableFuture.anyOf(one, other)).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(429);
+            slow.rollback();
+            assertThat(List.of(one.join(), other.join())).contains(201);
+        }
     }
 
     @Test
