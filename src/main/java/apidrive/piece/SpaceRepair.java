@@ -38,7 +38,7 @@ final class SpaceRepair implements ParallelJob.Task {
     private final RepairDelays delays;
     private final Deque<Pieces.StripeId> due = new ArrayDeque<>();
     private Optional<Pieces.StripeId> after = Optional.empty();
-    private boolean usesOwnStores;
+    private boolean usesOwnStores = true;
 
     SpaceRepair(int space, PieceTables tables, StripeReader reader, StripeWriter writer, RepairDelays delays) {
         this.space = space;
@@ -56,7 +56,7 @@ final class SpaceRepair implements ParallelJob.Task {
                     .filter(store -> delays.needsEvacuation(store, now)).map(Store::id).toList();
             due.addAll(tables.pieces().toRepair(space, toEvacuate, after, PAGE));
             after = Optional.ofNullable(due.peekLast());
-            usesOwnStores = !due.isEmpty() && !tables.deletions().areTooMany(space);
+            checkDeletions();
             return due.isEmpty() ? IDLE : Duration.ZERO;
         }
         Pieces.StripeId next = due.remove();
@@ -68,6 +68,14 @@ final class SpaceRepair implements ParallelJob.Task {
             LOG.debug("a stripe was not repaired: {}", e.problem().title());
             return IDLE;
         }
+    }
+
+    private void checkDeletions() {
+        boolean areTooMany = tables.deletions().areTooMany(space);
+        if (areTooMany && usesOwnStores) {
+            LOG.warn("repair skips the stores of a space until they delete old pieces or are removed space={}", space);
+        }
+        usesOwnStores = !areTooMany;
     }
 
     /** Returns whether it replaced a piece. */

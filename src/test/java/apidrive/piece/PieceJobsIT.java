@@ -139,11 +139,13 @@ class PieceJobsIT {
     void nothing_moves_while_the_rows_of_the_space_are_at_their_limit() {
         written(2, TWO_COPIES, SMALL);
         space.put("next", SMALL);
-        space.database.execute("UPDATE directory.row_usage SET counted = 1e10");
+        space.database.execute("UPDATE directory.row_usage SET counted = 1e10 - 1, added = 0");
+        space.pass(MINUTE);
+        space.setPolicy(Layout.copies(MEMBERS, 1));
 
         space.pass(MINUTE);
 
-        assertThat(space.keys()).hasSize(2);
+        assertThat(space.keys()).hasSize(4);
     }
 
     @Test

@@ -180,7 +180,7 @@ public final class Credentials {
      * was set up with it. Suspending also ends the account's resumable uploads. Throws NOT_FOUND.
      */
     public void remove(UUID account, UUID id, boolean suspends, Audit.Actor actor) {
-        new PriorityTransaction(database, actor).run(connection -> {
+        Database.Work<Void> removal = connection -> {
             if (suspends) {
                 Spaces.lockForRevocation(connection, account);
                 Sql.run(connection, SET_RESET, account);
@@ -194,7 +194,14 @@ public final class Credentials {
             }
             Sql.run(connection, FORGET, account, id);
             Audit.recordSuccess(connection, actor, "revoke-token", deleted.name());
-        });
+            return null;
+        };
+        PriorityTransaction transaction = new PriorityTransaction(database, actor);
+        if (suspends) {
+            transaction.call(removal);
+        } else {
+            transaction.callWithoutSpaces(removal);
+        }
     }
 
     /** Counts the shares and other things of an account by the credential that set them up. Omits those with none. */

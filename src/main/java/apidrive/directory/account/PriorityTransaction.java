@@ -70,6 +70,11 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
 
     /** Runs the work like {@link Database#inTransaction}, and again if it was cancelled. */
     public <T> T call(Database.Work<T> work) {
+        return callWithoutSpaces(ownSpace.isEmpty() ? work : connection -> runSparingGroups(connection, work));
+    }
+
+    /** Like {@link #call}, for work that locks no space, and so should wait for none. */
+    <T> T callWithoutSpaces(Database.Work<T> work) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return Client.callWithoutTimeout(() -> attempt(work));
@@ -109,7 +114,7 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
             CountDownLatch ended = new CountDownLatch(1);
             Threads.start("deadlock-check", () -> winDeadlocks(backend, ended));
             try {
-                T result = ownSpace.isEmpty() ? work.on(connection) : runSparingGroups(connection, work);
+                T result = work.on(connection);
                 Sql.run(connection, DATE_RESETS);
                 return result;
             } finally {

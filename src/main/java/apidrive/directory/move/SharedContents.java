@@ -56,8 +56,9 @@ public final class SharedContents {
         }
         Array ids = Sql.array(connection, "uuid", added, Added::content);
         int parts = Sql.run(connection, COPY_PARTS, to, ids, from);
-        target.rows().add(added.size() + parts + PieceSets.share(connection, from, to, ids));
+        target.rows().add(added.size() + parts);
         target.rows().addRewritten(added.stream().mapToLong(Added::inlineBytes).sum());
+        target.rows().add(PieceSets.share(connection, from, to, ids));  // after the other counts, because it may refuse
         target.addStored(added.stream().mapToLong(Added::size).sum());
         noteCopies(connection, from, to);
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
+import apidrive.directory.RowUsage;
 
 /** Decides whether a space may get further pieces. No quota counts their rows, or the pieces of deleted files. */
 final class PieceLimits {
@@ -29,6 +30,7 @@ final class PieceLimits {
     private static final String HAS_TOO_MANY_ROWS = """
             SELECT FROM directory.space JOIN directory.row_usage USING (space)
              WHERE space = ? AND counted + added >= row_limit""";
+    private static final String ADD_ROWS = "UPDATE directory.row_usage SET added = added + ? WHERE space = ?";
 
     private PieceLimits() {
     }
@@ -46,6 +48,11 @@ final class PieceLimits {
     /** Whether the space's own stores have too many keys to delete. Each write that they refuse adds one. */
     static boolean hasTooManyDeletions(Connection connection, int space) throws SQLException {
         return holds(connection, HAS_TOO_MANY_DELETIONS, space);
+    }
+
+    /** Counts rows against their space. Call it last: it locks the row that all writers there report to. */
+    static void addRows(Connection connection, int space, int rows) throws SQLException {
+        Sql.run(connection, ADD_ROWS, rows * RowUsage.ROW_BYTES, space);
     }
 
     private static boolean holds(Connection connection, String sql, int space) throws SQLException {

@@ -54,7 +54,7 @@ final class Renderer {
         return uncached(answer).with("Content-Type", isPage ? HTML : Format.JSON_TYPE)
                 .body(out -> AbortedResponseFilter.guard(request, "of Cloudstrype", () -> {
                     if (request.getMethod().equals("HEAD")) {
-                        out.flush();  // no write would fail if the client left, so a huge tree would be read to its end
+                        out.flush();  // no write would fail if the client left, so all of a tree would be read
                     } else if (isPage) {
                         writePage(values(answer, request, target), body, out);
                     } else {

@@ -79,12 +79,13 @@ public final class OwnerLimits {
      */
     public Reservation reserveIn(Owner space, Owner client, long room, Supplier<Long> quota) {
         Owner both = Owner.of(space.id() + "/" + client.id());
-        return new Reservation(room == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Reservation.Counter() {
+        boolean hasQuota = room != Long.MAX_VALUE;
+        return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
                 deleted.requireAllowed(client);
                 deleted.requireAllowed(space);
-                if (!tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
+                if (hasQuota && !tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
                     throw QUOTA_EXCEEDED.because("your running uploads together do not fit into the quota; delete "
                             + "files, or ask an administrator for more space");
                 }
@@ -92,7 +93,9 @@ public final class OwnerLimits {
 
             @Override
             public void subtract(long bytes) {
-                meter.end(both, bytes, false);
+                if (hasQuota) {
+                    meter.end(both, bytes, false);
+                }
             }
 
             private boolean tryBegin(long bytes, long limit) {

@@ -41,6 +41,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
+import apidrive.directory.Spaces;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
@@ -732,6 +733,20 @@ class ResetTest {
             lock.rollback();
             assertThat(slow.join()).as("it has not timed out meanwhile").isEqualTo(200);
             link.join();
+        }
+    }
+
+    @Test
+    void deleting_a_credential_waits_for_no_change_of_the_space() throws SQLException {
+        TestClient owner = invite(admin, "revoker");
+        String path = "/api/drive/account/credentials";
+        String id = owner.ok("POST", path, "Kind", "app-password", "Name", "stolen").text("Id").orElseThrow();
+
+        try (Connection slow = database.owner().getConnection()) {
+            slow.setAutoCommit(false);
+            Spaces.stopChanges(slow, "revoker");
+
+            owner.delete(path + "/" + id).is(204);
         }
     }
 

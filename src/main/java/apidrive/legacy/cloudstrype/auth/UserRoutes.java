@@ -49,8 +49,8 @@ record UserRoutes(AuthParts parts) {
                 .isPresent();
         if (isAdministrator) {
             call.identity();  // so that the rights are checked again when the body has arrived
-        } else if (!parts.authenticator().policy().isRegistrationOpen()) {
-            throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
+        } else {
+            requireOpenRegistration();
         }
         Input input = Input.of(call);
         String name = input.text("username", "name").orElseGet(() -> freeName(input.required("email")));
@@ -59,9 +59,16 @@ record UserRoutes(AuthParts parts) {
             parts.passwords().createAccount(draft, input.required("password"), call.actor());
             return call.answer(HttpServletResponse.SC_CREATED, welcome(name));
         }
+        requireOpenRegistration();  // again, because the body may have come slowly
         Sessions.Opened session = parts.passwords().register(draft, input.required("password"),
                 parts.authenticator().device(call.request(), Sessions.Kind.PROGRAM));
         return call.answer(HttpServletResponse.SC_CREATED, new TokenRoutes(parts).withTokens(welcome(name), session));
+    }
+
+    private void requireOpenRegistration() {
+        if (!parts.authenticator().policy().isRegistrationOpen()) {
+            throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
+        }
     }
 
     private Document welcome(String name) {
