@@ -17,6 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+
 /**
  * Hands out a limited number of places without blocking. Of the places that the others do not use, an address gets
  * three quarters, and one credential at that address two thirds, but always one (Choudhury and Hahne, "Dynamic queue
@@ -33,6 +36,7 @@ public final class FairQueue {
     private static final long ADDRESS_FACTOR = 3;
     private static final long CREDENTIAL_FACTOR = 2;
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(3);  // a few lost packets
+    private static final Duration TOLERATED_WAIT = Duration.ofSeconds(5);  // of an address that has no place
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** A request for a place. */
@@ -40,6 +44,7 @@ public final class FairQueue {
         private final Optional<Client> client;
         private final boolean hasShare;
         private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
+        private final long enteredAt = System.nanoTime();
         private Share<Ticket> address;
         private Share<Ticket> credential;
         private boolean isEvicted;
@@ -129,7 +134,8 @@ public final class FairQueue {
 
     /**
      * For each waiting ticket, cancels one client that is below the minimum data rate, the slowest first. A client
-     * does not give way to one that has more places.
+     * does not give way to one that has more places. If an address without a place has waited for five seconds, the
+     * address with the most loses its newest transfer, at any data rate, but never its only one.
      */
     public void evictSlowClients() {
         chooseSlowClients().forEach(client -> client.cancel(
@@ -218,7 +224,28 @@ public final class FairQueue {
                 chosen.add(slow.client.orElseThrow());
             }
         }
+        if (chosen.isEmpty() && unserved.stream().anyMatch(FairQueue::isStarving)) {
+            newestTransferOfLargest().ifPresent(newest -> {
+                newest.isEvicted = true;
+                chosen.add(newest.client.orElseThrow());
+            });
+        }
         return chosen;
+    }
+
+    private static boolean isStarving(Ticket ticket) {
+        return ticket.address.places() == 0 && System.nanoTime() - ticket.enteredAt > TOLERATED_WAIT.toNanos();
+    }
+
+    /** Considers only requests that wait for their client now: cancelling another one would free no place. */
+    private Optional<Ticket> newestTransferOfLargest() {
+        Multiset<Share<Ticket>> places = HashMultiset.create();
+        List<Ticket> staying = running.stream().filter(ticket -> !ticket.isEvicted).toList();
+        staying.forEach(ticket -> places.add(ticket.address));
+        int most = staying.stream().mapToInt(ticket -> places.count(ticket.address)).max().orElse(0);
+        return staying.stream().filter(ticket -> most > 1 && places.count(ticket.address) == most)
+                .filter(ticket -> ticket.client.filter(client -> !client.lag().isZero()).isPresent())
+                .max(Comparator.comparingLong(ticket -> ticket.enteredAt));
     }
 
     private List<Ticket> slowestFirst() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.common.job.Threads;
 import org.junit.jupiter.api.Test;
 
 class FairQueueTest {
@@ -124,6 +125,21 @@ class FairQueueTest {
         enter("c", 0);
         queue.evictSlowClients();
         assertThat(cancelled).containsExactly("paused");
+    }
+
+    @Test
+    void an_address_without_a_place_gets_one_from_the_address_with_the_most() {
+        FairQueue full = new FairQueue(4, FairQueue.UNLIMITED);
+        Stream.of("a", "a", "b", "c", "b", "d", "e").forEach(address ->
+                full.enter(Optional.of(new FixedClient(address, "", Duration.ofNanos(1), cancelled))));
+
+        assertThat(Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
+            full.evictSlowClients();
+            return !cancelled.isEmpty();
+        })).isTrue();
+        full.evictSlowClients();
+
+        assertThat(cancelled).containsExactly("a");
     }
 
     private FairQueue.Ticket enter(String address, int lagSeconds) {
