@@ -14,6 +14,7 @@ import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
+import apidrive.directory.history.Places;
 import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Roles;
 
@@ -45,14 +46,9 @@ public final class EncryptedSpaces {
     private static final String IS_IN_USE = """
             SELECT EXISTS (SELECT FROM directory.entry WHERE space = ? AND parent IS NOT NULL)
                 OR EXISTS (SELECT FROM directory.share WHERE space = ?)""";
-    /** Starting and stopping delete the earlier places, or a rewind would bring back folders with the wrong names. */
-    private static final String START = """
-            WITH forgotten AS (DELETE FROM directory.place WHERE space = ?)
-            UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL""";
+    private static final String START = "UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
     private static final String STOP = """
-            WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?),
-                 forgotten AS (DELETE FROM directory.place WHERE space = ?
-                                  AND (SELECT key_id FROM directory.space WHERE space = place.space) IS NOT NULL)
+            WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?)
             UPDATE directory.space SET key_id = NULL WHERE space = ? AND key_id IS NOT NULL""";
     /** An account that has not accepted its key may only store its own envelope. */
     private static final String MAY_GIVE = """
@@ -102,9 +98,10 @@ public final class EncryptedSpaces {
     public void start(String name, UUID account, Envelope envelope, Audit.Actor actor) {
         database.run(connection -> {
             int space = lockEmpty(connection, name, account);
-            if (Sql.run(connection, START, space, envelope.keyId(), space) == 0) {
+            if (Sql.run(connection, START, envelope.keyId(), space) == 0) {
                 throw KEY_CONFLICT.because("the space '" + name + "' is encrypted already");
             }
+            Places.forget(connection, space);  // or a rewind would bring back folders with the wrong names
             put(connection, space, account, envelope, actor);
             Audit.recordSuccess(connection, actor, "start-encryption", name);
         });
@@ -114,7 +111,8 @@ public final class EncryptedSpaces {
     public void stop(String name, UUID account, Audit.Actor actor) {
         database.run(connection -> {
             int space = lockEmpty(connection, name, account);
-            if (Sql.run(connection, STOP, space, space, space) > 0) {
+            if (Sql.run(connection, STOP, space, space) > 0) {
+                Places.forget(connection, space);
                 Audit.recordSuccess(connection, actor, "stop-encryption", name);
             }
         });

@@ -26,20 +26,33 @@ public final class Places {
     private static final String FIND = """
             SELECT entry FROM directory.placement
              WHERE space = ? AND parent = ? AND key = ? AND since <= ? AND until > ? ORDER BY since DESC LIMIT 1""";
+    /**
+     * The place of a bucket tells that its name belongs to the space. An intruder who could delete it could claim that
+     * name, and get the later uploads.
+     */
+    private static final String IS_OF_BUCKET = """
+            right(place.key, 1) = '/' AND place.parent = (
+                SELECT entry FROM directory.entry WHERE space = place.space AND parent IS NULL AND key = '/')""";
+    private static final String FORGET = """
+            WITH deleted AS (DELETE FROM directory.place WHERE space = ? AND NOT (%1$s))
+            UPDATE directory.place SET since = until - interval '1 microsecond'
+             WHERE space = ? AND since < until - interval '1 microsecond' AND %1$s""".formatted(IS_OF_BUCKET);
     private static final String DELETE_EXPIRED = """
             WITH expired AS (
                 DELETE FROM directory.place WHERE ctid = ANY (ARRAY(
                     SELECT old.ctid FROM directory.space, LATERAL (
                         SELECT ctid FROM directory.place
                          WHERE place.space = space.space AND since < until
-                           AND until <= ?::timestamptz - make_interval(days => history_days) ORDER BY until) AS old
+                           AND until <= ?::timestamptz - make_interval(days => history_days)
+                           AND (until <= ?::timestamptz - make_interval(days => most_days) OR NOT (%s))
+                         ORDER BY until) AS old
                      LIMIT ?))
                 RETURNING space, until),
             shortened AS (
                 UPDATE directory.space SET history_since = GREATEST(history_since, until)
                   FROM (SELECT space, max(until) AS until FROM expired GROUP BY space) AS last
                  WHERE space.space = last.space)
-            SELECT count(*) FROM expired""";
+            SELECT count(*) FROM expired""".formatted(IS_OF_BUCKET);
 
     private Places() {
     }
@@ -50,8 +63,16 @@ public final class Places {
         return Sql.first(connection, FIND, row -> row.getLong(1), space, folder, key, moment, moment);
     }
 
-    /** Deletes up to {@code limit} places that were left before their space's history begins; returns how many. */
+    /** Keeps rewinds from finding the earlier tree of a space. The places of buckets shrink to an instant. */
+    public static void forget(Connection connection, int space) throws SQLException {
+        Sql.run(connection, FORGET, space, space);
+    }
+
+    /**
+     * Deletes up to {@code limit} places that were left before their space's history begins; returns how many. Those
+     * of buckets stay for the longest history that the space has had.
+     */
     static int deleteExpired(Connection connection, Instant now, int limit) throws SQLException {
-        return Sql.first(connection, DELETE_EXPIRED, row -> row.getInt(1), now, limit).orElseThrow();
+        return Sql.first(connection, DELETE_EXPIRED, row -> row.getInt(1), now, now, limit).orElseThrow();
     }
 }

@@ -4,6 +4,8 @@ import static apidrive.directory.history.LogCleanupJob.BATCH;
 import static apidrive.directory.history.LogCleanupJob.INTERVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+
 import apidrive.directory.RowsOnly;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,23 @@ class LogCleanupJobTest extends RowsOnly {
         assertTwoBatches("SELECT count(*) FROM directory.place");
         assertThat(database.texts("SELECT name FROM directory.space WHERE history_since > now() - interval '32 days'"))
                 .containsExactly("ada");
+    }
+
+    @Test
+    void the_name_of_a_bucket_outlasts_encryption_and_a_shortened_history() {
+        put(ada, "ada/bucket/file", 1);
+        move(ada, "ada/bucket/file", "ada/file");
+        move(ada, "ada/bucket/", "ada/renamed/");
+        int space = (int) database.number("SELECT space FROM directory.space WHERE name = 'ada'");
+        String keys = "SELECT key FROM directory.place";
+
+        runner.run(connection -> Places.forget(connection, space));
+        database.execute("UPDATE directory.space SET history_days = 1 WHERE name = 'ada'");
+        job.step(directory.now().plus(Duration.ofDays(29)));
+
+        assertThat(database.texts(keys)).containsExactly("bucket/");
+        job.step(directory.now().plus(Duration.ofDays(31)));
+        assertThat(database.texts(keys)).isEmpty();
     }
 
     private void assertTwoBatches(String count) {
