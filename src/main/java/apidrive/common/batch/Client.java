@@ -20,15 +20,25 @@ public interface Client {
     /** Returns {@code work} for a thread of a pool, where it counts against the client of this thread. */
     static <T> Supplier<T> forCurrent(Supplier<T> work) {
         Client client = CURRENT.get();
-        return () -> {
-            Client before = CURRENT.get();
-            CURRENT.set(client);
-            try {
-                return work.get();
-            } finally {
-                CURRENT.set(before);
-            }
-        };
+        return () -> callAs(client, work);
+    }
+
+    /**
+     * Runs work outside the shares of this thread's client. It is for work under a lock of the whole node, which a
+     * client could otherwise hold for minutes by using up its own share of the connections.
+     */
+    static <T> T callOutsideShares(Supplier<T> work) {
+        return callAs(null, work);
+    }
+
+    private static <T> T callAs(Client client, Supplier<T> work) {
+        Client before = CURRENT.get();
+        CURRENT.set(client);
+        try {
+            return work.get();
+        } finally {
+            CURRENT.set(before);
+        }
     }
 
     /** Frees the rest of this thread's request from the shares of a client. A peer acts for many clients. */

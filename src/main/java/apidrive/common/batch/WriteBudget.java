@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 
 import apidrive.common.job.Threads;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -33,7 +32,7 @@ public final class WriteBudget {
     /** The {@link System#nanoTime} at which the bucket of each owner is full again. */
     private final Cache<String, Long> fullAt =
             Caffeine.newBuilder().maximumSize(MAX_OWNERS).executor(Runnable::run).build();
-    private final Semaphore waiters = new Semaphore(MAX_WAITERS);
+    private final FairQueue waiters = new FairQueue(MAX_WAITERS, 0);
 
     /** Counts the bytes of one write, also if it is rolled back. */
     public void add(String owner, long bytes) {
@@ -61,13 +60,14 @@ public final class WriteBudget {
         if (wait.isZero()) {
             return;
         }
-        if (!waiters.tryAcquire()) {
+        FairQueue.Ticket place = waiters.enter(Client.current());
+        if (!place.admitted().join()) {
             throw busy(wait);
         }
         try {
             Threads.sleep(wait);
         } finally {
-            waiters.release();
+            place.release();
         }
     }
 

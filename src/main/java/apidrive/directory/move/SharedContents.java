@@ -58,7 +58,7 @@ public final class SharedContents {
         int parts = Sql.run(connection, COPY_PARTS, to, ids, from);
         target.rows().add(added.size() + parts);
         target.rows().addRewritten(added.stream().mapToLong(Added::inlineBytes).sum());
-        target.rows().add(PieceSets.share(connection, from, to, ids));  // after the other counts, because it may refuse
+        target.rows().add(PieceSets.share(connection, from, to, ids));  // last, because it may refuse
         target.addStored(added.stream().mapToLong(Added::size).sum());
         noteCopies(connection, from, to);
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.HeaderText;
+import com.google.common.base.Stopwatch;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
@@ -38,7 +39,7 @@ final class PeerDownload extends BulkInput {
     private final String peer;
     private final long length;
     private final Optional<String> fileName;
-    private final long startNanos = System.nanoTime();
+    private final Stopwatch reading = Stopwatch.createUnstarted();  // the waits of this node are not the peer's fault
     private Reply reply;
     private InputStream body;
     private long received;
@@ -64,6 +65,15 @@ final class PeerDownload extends BulkInput {
 
     @Override
     protected int readSome(byte[] into, int offset, int maxBytes) throws IOException {
+        reading.start();
+        try {
+            return readResuming(into, offset, maxBytes);
+        } finally {
+            reading.stop();
+        }
+    }
+
+    private int readResuming(byte[] into, int offset, int maxBytes) throws IOException {
         while (true) {
             try {
                 int read = received == length ? -1
@@ -102,7 +112,7 @@ final class PeerDownload extends BulkInput {
 
     /** Throws if the average speed is too low. */
     private void requireMinRate() throws TooSlowException {
-        double seconds = (System.nanoTime() - startNanos - grace.toNanos()) / 1e9;
+        double seconds = reading.elapsed().minus(grace).toNanos() / 1e9;
         if (seconds > 0 && received < seconds * minRate) {
             throw new TooSlowException(peer + " sent only " + received + " bytes in "
                     + Math.round(seconds + grace.toSeconds()) + " s");

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import apidrive.cluster.status.Capacity;
+import apidrive.common.batch.Client;
 import apidrive.directory.FilePath;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
@@ -93,7 +94,10 @@ final class FileCache {
                 delete(file);
             }
         }
-        evict(Set.of(file.toString()));
+        Client.callOutsideShares(() -> {
+            evict(Set.of(file.toString()));
+            return null;
+        });
         return open(file).filter(copy -> copy.version().object().root().equals(written.version().object().root()));
     }
 
