@@ -5,9 +5,11 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,7 @@ import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
+import com.google.common.collect.Sets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +53,8 @@ public final class DeletedDataJob implements Job {
     private static final long MIN_UNVACUUMED = 64 << 20;  // bytes that a payer may have also on a full drive
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final int PAUSE_FACTOR = 10;  // the job takes at most a tenth of the time
+    private static final int PAUSE_FACTOR = 10;  // the job usually takes at most a tenth of the time
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);  // meanwhile, no further payer is stopped
     private static final Duration MAX_LAG = Duration.ofSeconds(1);  // twice the interval of releases
     private static final Duration MAX_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
 
@@ -121,7 +125,8 @@ public final class DeletedDataJob implements Job {
         } catch (SqlFailure | ProblemException e) {
             LOG.debug("the last known refusals apply, because the directory failed", e);
         }
-        return INTERVAL.plus(Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PAUSE_FACTOR));
+        Duration pause = Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PAUSE_FACTOR);
+        return INTERVAL.plus(Collections.min(List.of(pause, MAX_PAUSE)));
     }
 
     /**
@@ -157,6 +162,7 @@ public final class DeletedDataJob implements Job {
 
     private void limit(List<Payer> payers, Instant now) {
         Map<String, String> found = new HashMap<>();
+        Map<String, Long> bytesToKeep = new LinkedHashMap<>();
         Set<String> lagging = new HashSet<>(
                 directory.rows(WITH_TOO_MUCH_HISTORY, row -> Owner.ofSpace(row.getString(1)).id(), tolerance()));
         long over = payers.stream().mapToLong(Payer::excess).sum() - capacity.get().free() / FREE_DIVISOR;
@@ -172,14 +178,16 @@ public final class DeletedDataJob implements Job {
             if (cut > 0 && payer.isPaused()) {
                 found.put(payer.owner().id(), PAUSED);
             } else if (cut > 0) {
-                directory.run(connection ->
-                        PendingReleases.expedite(connection, payer.owner(), payer.bytes() - cut, now));
+                bytesToKeep.put(payer.owner().id(), payer.bytes() - cut);
                 if (payer.lags()) {
                     lagging.add(payer.owner().id());
                 }
             }
         }
         refusals = found;
+        waiting = Sets.union(lagging, bytesToKeep.keySet());  // stays if the next statements are slow, or fail
+        bytesToKeep.forEach((payer, bytes) ->
+                directory.run(connection -> PendingReleases.expedite(connection, Owner.of(payer), bytes, now)));
         waiting = lagging;
     }
 }

@@ -235,6 +235,23 @@ class DeletedDataTest {
     }
 
     @Test
+    void uploads_wait_if_their_excess_cannot_be_freed() {
+        node.directory().execute("""
+                CREATE FUNCTION directory.time_out() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN RAISE query_canceled; END';
+                CREATE TRIGGER time_out BEFORE UPDATE ON directory.pending_release
+                    FOR EACH ROW EXECUTE FUNCTION directory.time_out();
+                INSERT INTO directory.pending_release (due_at, pin, payer, size)
+                VALUES (now() + '2 days', gen_random_uuid(), 'address 192.0.2.45/32', 1e6)""");
+        DeletedDataJob job = jobOfFullDrive(new Database(node.directory().runner()));
+
+        job.step(Instant.now());
+        node.directory().execute("DROP FUNCTION directory.time_out CASCADE");
+
+        assertWaits(job, Owner.of("address 192.0.2.45/32"));
+    }
+
+    @Test
     void uploads_wait_while_the_history_is_far_over_its_budget() {
         TestAccounts.invite(root, "hoarder");
         String set = "UPDATE directory.space SET quota = 1, used = 0, parts = 0, stored = %s WHERE name = 'hoarder'";
