@@ -48,6 +48,7 @@ public final class FairQueue {
         private Share<Ticket> address;
         private Share<Ticket> credential;
         private boolean isEvicted;
+        private long nextCancellationAt = enteredAt;
 
         private Ticket(Optional<Client> client, boolean hasShare) {
             this.client = client;
@@ -217,35 +218,31 @@ public final class FairQueue {
     private synchronized List<Client> chooseSlowClients() {
         List<Ticket> unserved = new ArrayList<>(waiting);
         running.stream().filter(ticket -> ticket.isEvicted).forEach(ending -> removeSuccessor(ending, unserved));
-        List<Client> chosen = new ArrayList<>();
         for (Ticket slow : slowestFirst()) {
-            if (slow.isEvicted || removeSuccessor(slow, unserved)) {
-                slow.isEvicted = true;
-                chosen.add(slow.client.orElseThrow());
-            }
+            slow.isEvicted = slow.isEvicted || removeSuccessor(slow, unserved);
         }
-        if (chosen.isEmpty() && unserved.stream().anyMatch(FairQueue::isStarving)) {
-            newestTransferOfLargest().ifPresent(newest -> {
-                newest.isEvicted = true;
-                chosen.add(newest.client.orElseThrow());
-            });
+        if (unserved.stream().anyMatch(FairQueue::isStarving)) {
+            newestOfLargest().ifPresent(newest -> newest.isEvicted = true);
         }
-        return chosen;
+        // Now and then also those of earlier calls: cancelling does not end an answer that begins later.
+        long now = System.nanoTime();
+        List<Ticket> due = running.stream().filter(one -> one.isEvicted && now - one.nextCancellationAt >= 0).toList();
+        due.forEach(ticket -> ticket.nextCancellationAt = now + TOLERATED_LAG.toNanos());
+        return due.stream().map(ticket -> ticket.client.orElseThrow()).toList();
     }
 
     private static boolean isStarving(Ticket ticket) {
         return ticket.address.places() == 0 && System.nanoTime() - ticket.enteredAt > TOLERATED_WAIT.toNanos();
     }
 
-    /** Considers only requests that wait for their client now: cancelling another one would free no place. */
-    private Optional<Ticket> newestTransferOfLargest() {
+    private Optional<Ticket> newestOfLargest() {
         Multiset<Share<Ticket>> places = HashMultiset.create();
-        List<Ticket> staying = running.stream().filter(ticket -> !ticket.isEvicted).toList();
+        List<Ticket> staying =
+                running.stream().filter(ticket -> !ticket.isEvicted && ticket.client.isPresent()).toList();
         staying.forEach(ticket -> places.add(ticket.address));
-        int most = staying.stream().mapToInt(ticket -> places.count(ticket.address)).max().orElse(0);
-        return staying.stream().filter(ticket -> most > 1 && places.count(ticket.address) == most)
-                .filter(ticket -> ticket.client.filter(client -> !client.lag().isZero()).isPresent())
-                .max(Comparator.comparingLong(ticket -> ticket.enteredAt));
+        return staying.stream().filter(ticket -> places.count(ticket.address) > 1)
+                .max(Comparator.comparingInt((Ticket ticket) -> places.count(ticket.address))
+                        .thenComparingLong(ticket -> ticket.enteredAt));
     }
 
     private List<Ticket> slowestFirst() {

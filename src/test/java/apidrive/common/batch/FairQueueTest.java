@@ -131,7 +131,7 @@ class FairQueueTest {
     void an_address_without_a_place_gets_one_from_the_address_with_the_most() {
         FairQueue full = new FairQueue(4, FairQueue.UNLIMITED);
         Stream.of("a", "a", "b", "c", "b", "d", "e").forEach(address ->
-                full.enter(Optional.of(new FixedClient(address, "", Duration.ofNanos(1), cancelled))));
+                full.enter(Optional.of(new FixedClient(address, "", Duration.ZERO, cancelled))));
 
         assertThat(Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
             full.evictSlowClients();
