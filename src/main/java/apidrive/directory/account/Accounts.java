@@ -274,8 +274,11 @@ public final class Accounts {
         database.run(connection -> {
             Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
+            if (email.isPresent() && lock(connection, name).equals(account)) {
+                return;  // a new origin would hide an intruder's address from the reset
+            }
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
-            if (lock(connection, name).equals(account)) {
+            if (email.isEmpty() && account.email().isEmpty()) {
                 return;
             }
             if (email.isPresent() && !actor.account().equals(Optional.of(account.id()))) {  // it gets reset links

@@ -8,13 +8,14 @@ import java.util.UUID;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Change;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
 import apidrive.directory.share.Shares;
 
 /**
  * Moves the shares in a {@link MovedTree} if the mover may share in the target, and ends them otherwise. The mover
  * becomes their creator, like that of a new share in the target. They keep their origins and get the mover's,
- * so a reset of any of these accounts suspends them.
+ * so a reset of any of these accounts suspends them. {@linkplain Suspension#ofForeignShares Some} arrive suspended.
  *
  * <p>The statements look up each row by its key. A join would take quadratic time for shares that have just arrived,
  * because the statistics of PostgreSQL know none in their space.
@@ -76,6 +77,7 @@ final class MovedShares {
             ids = copied.stream().map(Copied::id).toList();
             Origins.recordNewShares(connection, space, ids, mover.actor());
             target.rows().add(Origins.copyOfShares(connection, tree.source(), space, ids));
+            Suspension.ofForeignShares(connection, mover.actor(), tree.source(), space, ids);
         }
         Sql.run(connection, DELETE, tree.values());
         return ids;

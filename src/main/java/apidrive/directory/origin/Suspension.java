@@ -47,6 +47,12 @@ public final class Suspension {
     private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + IS_OF_GROUP);
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
+    private static final String MARK_FOREIGN_SHARES = MARK.formatted("""
+            origin.space = ? AND origin.share = ANY (?) AND NOT EXISTS (
+                SELECT FROM directory.space AS source JOIN directory.account AS owner USING (account)
+                 WHERE source.space = ? AND (owner.account = me.account OR owner.is_group AND me.is_administrator
+                       OR owner.account IN (SELECT group_id FROM directory.membership
+                                             WHERE member = me.account AND role <> 'viewer')))""");
     /**
      * What outlives an account in a group gets further origins: the account that took its rights there away, the
      * accounts that gave them, and the account's sponsors, which could make it an administrator.
@@ -271,6 +277,19 @@ public final class Suspension {
      */
     public static void inheritMovedShares(Connection connection, UUID group) throws SQLException {
         Sql.run(connection, INHERIT_MOVED, group);
+    }
+
+    /**
+     * Suspends the shares that a client has moved out of another person's space, or out of a group in which it cannot
+     * share. An intruder may have put them on a stolen folder, and wait for its owner to fetch it back.
+     */
+    public static void ofForeignShares(Connection connection, Audit.Actor mover, int from, int to, List<UUID> shares)
+            throws SQLException {
+        Optional<UUID> account = shares.isEmpty() ? Optional.empty() : Origins.lockAccount(connection, mover);
+        if (account.isPresent()) {
+            suspend(connection, MARK_FOREIGN_SHARES, account.get(), to,
+                    Sql.array(connection, "uuid", shares, id -> id), from);
+        }
     }
 
     /** Estimates how many rows {@link #ofLostRights} writes if an account loses its role in a group. */

@@ -736,6 +736,36 @@ class ResetTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"owner", "administrator"})
+    void a_folder_that_comes_back_from_a_thiefs_space_brings_no_working_link(String mover) {
+        String name = "fetching-" + mover;
+        TestClient victim = mover.equals("owner") ? invite(admin, name) : inviteAdministrator(name);
+        TestClient thief = invite(admin, name + "-thief");
+        thief.write(FILES + name + "-thief/in/docs/file", "secret");
+        share(thief, name + "-thief/in/", "With", name, "Rights", List.of("see", "read", "add", "change", "delete"));
+        String link = createLink(thief, name + "-thief/in/docs/") + "/file";
+
+        victim.post(FILES + name + "-thief/in/docs/?move=docs/&space=" + name).is(200);
+
+        stranger.get(link).is(404);
+        List<String> moved = database.texts("SELECT number FROM directory.origin WHERE actor = '" + name + "'");
+        assertThat(ids(items(victim))).containsAll(moved);
+        victim.ok("POST", REVIEW + "/keep", "Ids", moved, "KeepsUrls", true);
+        stranger.get(link).is(200);
+    }
+
+    @Test
+    void saving_an_unchanged_address_does_not_hide_it_from_the_reset() {
+        invite(admin, "resaved");
+        inviteAdministrator("resaver").ok("PUT", "/api/admin/accounts/resaved", "Email", "resaved@example.org");
+        admin.ok("PUT", "/api/admin/accounts/resaved", "Email", "resaved@example.org");
+
+        reset("resaver");
+
+        assertThat(database.number("SELECT count(email) FROM directory.account WHERE name = 'resaved'")).isZero();
+    }
+
     @Test
     void deleting_a_credential_waits_for_no_change_of_the_space() throws SQLException {
         TestClient owner = invite(admin, "revoker");
