@@ -211,12 +211,19 @@ public final class Shares {
         return database.inTransactionByIndex(connection -> Share.page(connection, ALL, PAGE, after));
     }
 
-    /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */
+    /**
+     * Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. Throws
+     * UNAUTHENTICATED if its access has ended: a request can wait until a reset has given the links new secrets.
+     */
     public Page<Share> given(Caller caller, UUID after, PageLimit limit) {
         caller.limit().requireNone();
         UUID account = caller.account().orElse(null);
-        return database.inTransactionByIndex(connection -> Share.page(connection, GIVEN, limit, after, account,
-                caller.isAdministrator(), account, account));
+        return database.inTransactionByIndex(connection -> {
+            Page<Share> page =
+                    Share.page(connection, GIVEN, limit, after, account, caller.isAdministrator(), account, account);
+            caller.actor().requireAccess(connection);
+            return page;
+        });
     }
 
     /** Returns a page of the valid shares granted to the caller's account and groups, sorted by id. */

@@ -37,6 +37,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
@@ -53,6 +54,7 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestDesktop;
+import apidrive.testing.TestThreads;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -753,6 +755,24 @@ class ResetTest {
         assertThat(ids(items(victim))).containsAll(moved);
         victim.ok("POST", REVIEW + "/keep", "Ids", moved, "KeepsUrls", true);
         stranger.get(link).is(200);
+    }
+
+    @Test
+    void a_list_of_links_that_runs_after_its_session_has_ended_shows_none() throws SQLException {
+        TestClient thief = invite(admin, "parked");
+        createLink(thief, "parked/");
+
+        try (Connection slow = database.owner().getConnection()) {
+            slow.setAutoCommit(false);
+            Sql.run(slow, "LOCK directory.share");
+            CompletableFuture<Integer> list = CompletableFuture.supplyAsync(
+                    () -> thief.status("GET", "/api/drive/shares"), task -> Threads.start("list", task));
+            await().until(() -> !TestThreads.in("Shares.given").isEmpty());
+            Sql.run(slow, "DELETE FROM directory.session WHERE account = ?", Accounts.get(slow, "parked").id());
+            slow.commit();
+
+            assertThat(list.join()).isEqualTo(401);
+        }
     }
 
     @Test
