@@ -217,6 +217,7 @@ public final class FairQueue {
 
     private synchronized List<Client> chooseSlowClients() {
         List<Ticket> unserved = new ArrayList<>(waiting);
+        unserved.sort(Comparator.comparingLong(ticket -> ticket.address.places()));  // as they will get their places
         running.stream().filter(ticket -> ticket.isEvicted).forEach(ending -> removeSuccessor(ending, unserved));
         for (Ticket slow : slowestFirst()) {
             slow.isEvicted = slow.isEvicted || removeSuccessor(slow, unserved);

@@ -129,9 +129,10 @@ class FairQueueTest {
 
     @Test
     void an_address_without_a_place_gets_one_from_the_address_with_the_most() {
-        FairQueue full = new FairQueue(4, FairQueue.UNLIMITED);
-        Stream.of("a", "a", "b", "c", "b", "d", "e").forEach(address ->
+        FairQueue full = new FairQueue(5, FairQueue.UNLIMITED);
+        Stream.of("a", "b", "b", "a", "c", "c", "d").forEach(address ->
                 full.enter(Optional.of(new FixedClient(address, "", Duration.ZERO, cancelled))));
+        assertThat(full.running()).isEqualTo(5);
 
         assertThat(Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
             full.evictSlowClients();
