@@ -35,7 +35,11 @@ public final class LoginThrottle {
                SET failures = CASE WHEN known.failed_at > ? THEN known.failures + 1 ELSE 1 END,
                    failed_at = CASE WHEN known.failed_at > ? AND known.failures + 1 < ? THEN known.failed_at
                                     ELSE excluded.failed_at END""";
-    private static final String RESET = "DELETE FROM directory.sign_in_failure WHERE counter = ?";
+    /** Also lowers the target's counter, or two addresses that know the password could lock its owner out. */
+    private static final String RESET = """
+            WITH own AS (DELETE FROM directory.sign_in_failure WHERE counter = ? RETURNING failures, failed_at)
+            UPDATE directory.sign_in_failure AS target SET failures = GREATEST(0, target.failures - own.failures)
+              FROM own WHERE counter = ? AND own.failed_at > ?""";
     private static final String DELETE_OLD = "DELETE FROM directory.sign_in_failure WHERE failed_at <= ?";
 
     private record Counter(String name, int limit) {
@@ -63,12 +67,13 @@ public final class LoginThrottle {
      */
     public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
         Counter both = new Counter(client + " " + target, PER_ADDRESS_AND_TARGET);
-        List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), new Counter(target, PER_TARGET));
+        Counter ofTarget = new Counter(target, PER_TARGET);
+        List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), ofTarget);
         return runSerially(client, () -> {
             counters.forEach(counter -> requireBelowLimit(counter, TOO_MANY));
             Optional<T> result = check.get();
             if (result.isPresent()) {
-                database.update(RESET, (Object) both.key());
+                database.update(RESET, both.key(), ofTarget.key(), clock.instant().minus(LOCKOUT));
             } else {
                 counters.forEach(this::add);
             }

@@ -50,9 +50,13 @@ public final class Suspension {
     private static final String MARK_FOREIGN_SHARES = MARK.formatted("""
             origin.space = ? AND origin.share = ANY (?) AND NOT EXISTS (
                 SELECT FROM directory.space AS source JOIN directory.account AS owner USING (account)
-                 WHERE source.space = ? AND (owner.account = me.account OR owner.is_group AND me.is_administrator
-                       OR owner.account IN (SELECT group_id FROM directory.membership
-                                             WHERE member = me.account AND role <> 'viewer')))""");
+                 WHERE source.space = ? AND (owner.account = me.account OR owner.is_group
+                       AND (me.is_administrator OR owner.account IN (
+                            SELECT group_id FROM directory.membership WHERE member = me.account AND role <> 'viewer'))
+                       AND NOT EXISTS (
+                            SELECT FROM directory.account AS robbed, directory.space AS target
+                             WHERE target.space = origin.space AND robbed.account IN (me.account, target.account)
+                               AND robbed.reset_at > now() - interval '30 days')))""");
     /**
      * What outlives an account in a group gets further origins: the account that took its rights there away, the
      * accounts that gave them, and the account's sponsors, which could make it an administrator.
@@ -282,6 +286,7 @@ public final class Suspension {
     /**
      * Suspends the shares that a client has moved out of another person's space, or out of a group in which it cannot
      * share. An intruder may have put them on a stolen folder, and wait for its owner to fetch it back.
+     * For 30 days after a reset of the mover or of the target's owner, that holds for any group.
      */
     public static void ofForeignShares(Connection connection, Audit.Actor mover, int from, int to, List<UUID> shares)
             throws SQLException {

@@ -47,6 +47,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
@@ -773,6 +774,31 @@ class ResetTest {
 
             assertThat(list.join()).isEqualTo(401);
         }
+    }
+
+    @Test
+    void after_a_reset_a_folder_from_a_group_brings_no_working_link_either() {
+        invite(admin, "lured");
+        TestClient thief = invite(admin, "lurer");
+        String team = group("lure", "lurer", "lured");
+        thief.write(FILES + team + "/docs/file", "secret");
+        String link = createLink(thief, team + "/docs/") + "/file";
+
+        reset("lured").post(FILES + team + "/docs/?move=docs/&space=lured").is(200);
+
+        stranger.get(link).is(404);
+    }
+
+    @Test
+    void a_thief_who_knows_the_password_cannot_lock_the_account_from_two_addresses() {
+        LoginThrottle throttle = new LoginThrottle(new Database(database.runner()), node::now);
+
+        for (String address : List.of("192.0.2.1/32", "192.0.2.2/32")) {
+            IntStream.rangeClosed(1, 62).forEach(number ->
+                    throttle.attempt("account", address, () -> Optional.of(number).filter(n -> n % 5 == 0)));
+        }
+
+        assertThat(throttle.attempt("account", "192.0.2.3/32", () -> Optional.of("owner"))).isPresent();
     }
 
     @Test
