@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,9 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
+import java.util.stream.Collectors;
 
 /**
  * Hands out a limited number of places without blocking. Of the places that the others do not use, an address gets
@@ -237,12 +236,12 @@ public final class FairQueue {
     }
 
     private Optional<Ticket> newestOfLargest() {
-        Multiset<Share<Ticket>> places = HashMultiset.create();
         List<Ticket> staying =
                 running.stream().filter(ticket -> !ticket.isEvicted && ticket.client.isPresent()).toList();
-        staying.forEach(ticket -> places.add(ticket.address));
-        return staying.stream().filter(ticket -> places.count(ticket.address) > 1)
-                .max(Comparator.comparingInt((Ticket ticket) -> places.count(ticket.address))
+        Map<Share<Ticket>, Long> places =
+                staying.stream().collect(Collectors.groupingBy(ticket -> ticket.address, Collectors.counting()));
+        return staying.stream().filter(ticket -> places.get(ticket.address) > 1)
+                .max(Comparator.comparingLong((Ticket ticket) -> places.get(ticket.address))
                         .thenComparingLong(ticket -> ticket.enteredAt));
     }
 
