@@ -21,8 +21,7 @@ final class SpaceLock {
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), ";
     private static final String EXCLUSIVE = "pg_advisory_xact_lock(?)";
     private static final String SHARED = "pg_advisory_xact_lock_shared(?)";
-    private static final String SHORT_STATEMENTS =
-            ", set_config('statement_timeout', '%d', true)".formatted(TimeLimit.OF_REQUEST.toMillis());
+    private static final String SHORT_STATEMENTS = ", set_config('statement_timeout', ?::bigint::text, true)";
     private static final String SHARED_SOON = "set_config('lock_timeout', '100ms', true), " + SHARED
             + ", set_config('lock_timeout', before, true) FROM current_setting('lock_timeout') AS before";
     private static final String SHORT_WAITS = TimeLimit.lockWaitsAtMost(Duration.ofMillis(250));
@@ -48,7 +47,7 @@ final class SpaceLock {
         if (isExclusive || action == Action.COPY && path.isFolder()) {
             acquireInTurn(connection, path.space(), address, isExclusive ? EXCLUSIVE : SHARED);
         } else {
-            Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, key(path.space()));
+            Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, key(path.space()), timeout());
         }
     }
 
@@ -57,7 +56,7 @@ final class SpaceLock {
      * a lock fails with the state LOCK_NOT_AVAILABLE within 250 ms, so that all do not wait for what one needs.
      */
     static void acquireForSeveral(Connection connection, String space) throws SQLException {
-        Sql.rows(connection, SELECT + FOR_SEVERAL, row -> row, key(space));
+        Sql.rows(connection, SELECT + FOR_SEVERAL, row -> row, key(space), timeout());
     }
 
     /** Acquires the exclusive locks of two spaces like those of an action. The order of names avoids deadlocks. */
@@ -70,7 +69,11 @@ final class SpaceLock {
     private static void acquireInTurn(Connection connection, String space, String address, String lock)
             throws SQLException {
         Sql.rows(connection, SELECT + EXCLUSIVE + ", " + lock + SHORT_STATEMENTS, row -> row,
-                key(address + " " + space), key(space));
+                key(address + " " + space), key(space), timeout());
+    }
+
+    private static long timeout() {
+        return TimeLimit.statementTimeout(TimeLimit.OF_REQUEST);
     }
 
     /**

@@ -1,5 +1,8 @@
 package apidrive.directory;
 
+import static apidrive.common.sql.SqlFailure.LOCK_NOT_AVAILABLE;
+import static apidrive.common.sql.SqlFailure.QUERY_CANCELED;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,7 +16,6 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
@@ -108,7 +110,7 @@ public final class Transactions {
                 check(charges, change, path, action);
                 return result;
             } catch (SQLException e) {
-                if (SqlFailure.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                if (LOCK_NOT_AVAILABLE.equals(e.getSQLState()) || QUERY_CANCELED.equals(e.getSQLState())) {
                     attempts.decrementAndGet();  // it has lost no race
                 }
                 throw e;
@@ -120,11 +122,21 @@ public final class Transactions {
         String owner = change.caller().owner().id();
         try {
             return TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> work.on(change));
+        } catch (SQLException e) {
+            countIfTimeout(owner, path, e);
+            throw e;
         } finally {
             writeBudget.add(owner, change.rows().writtenBytes());
             if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
                 writeBudget.addLockTime(owner, Duration.between(change.now(), clock.instant()));
             }
+        }
+    }
+
+    /** The change of a single file is slow only if the database is busy. */
+    private void countIfTimeout(String owner, FilePath path, SQLException failure) {
+        if (path.isFolder() && QUERY_CANCELED.equals(failure.getSQLState())) {
+            writeBudget.addTimeout(owner);
         }
     }
 
@@ -160,16 +172,29 @@ public final class Transactions {
                     work.on(source, target);
                     return Sql.run(same, RUN_DEFERRED_TRIGGERS);
                 });
+            } catch (SQLException e) {
+                countIfTimeout(owner, from, e);
+                throw e;
             } finally {
                 writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
             }
-            charge(charges, target, to, Action.MOVE);
-            if (target.growth().stored() > 0) {
-                Quota.requireReserve(connection, to.space());
-            }
-            charge(charges, source, from, Action.TRASH);
+            checkTransfer(charges, source, from, target, to);
             return null;
         });
+    }
+
+    private void checkTransfer(RowLimit.Charges charges, Change source, FilePath from, Change target, FilePath to)
+            throws SQLException {
+        try {
+            charge(charges, target, to, Action.MOVE);
+            if (target.growth().stored() > 0) {
+                Quota.requireReserve(target.connection(), to.space());
+            }
+            charge(charges, source, from, Action.TRASH);
+        } catch (ProblemException e) {
+            writeBudget.addRefusal(target.caller().owner().id(), target.rows().bytes());
+            throw e;
+        }
     }
 
     private <T> T inTransaction(RowLimit.Work<T> work) {

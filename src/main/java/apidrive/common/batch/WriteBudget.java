@@ -26,6 +26,7 @@ public final class WriteBudget {
     private static final int LOCK_TIME_FACTOR = 4;
     private static final int REFUSAL_FACTOR = 16;
     private static final long MAX_REFUSAL_BYTES = 8 << 20;  // after one refusal, the owner can still delete files
+    private static final long TIMEOUT_BYTES = 12 << 20;  // one copy of a folder with 10,000 files
     private static final int MAX_OWNERS = 10_000;
     private static final int MAX_WAITERS = 16;  // each holds a thread and its parsed request
 
@@ -46,6 +47,11 @@ public final class WriteBudget {
     /** Counts the bytes of a write several times more, so that an owner at its limit leaves few dead rows. */
     public void addRefusal(String owner, long bytes) {
         add(owner, Math.min(REFUSAL_FACTOR * bytes, MAX_REFUSAL_BYTES));
+    }
+
+    /** Counts a change that has timed out. It is unknown how many rows its last statement has written. */
+    public void addTimeout(String owner) {
+        add(owner, TIMEOUT_BYTES);
     }
 
     /** Counts a time for which all other writers had to wait, so that an owner gets a quarter of the time at most. */

@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * Limits the time of work whose number of statements depends on a client. PostgreSQL before version 17 limits only
@@ -17,6 +19,8 @@ public final class TimeLimit {
     private static final String SET_STATEMENT_TIMEOUT = "SET LOCAL statement_timeout = ";
     /** The {@link System#nanoTime} at which the limit of this thread ends. */
     private static final ThreadLocal<Long> END = new ThreadLocal<>();
+    /** The limit of the {@link #runStrictly} that this thread is in. */
+    private static final ThreadLocal<Duration> STRICT = new ThreadLocal<>();
 
     private TimeLimit() {
     }
@@ -27,18 +31,37 @@ public final class TimeLimit {
      * call can only shorten the limit.
      */
     public static <T> T run(Connection connection, Duration limit, Database.Work<T> work) throws SQLException {
-        Long outer = END.get();
-        long end = System.nanoTime() + limit.toNanos();
-        END.set(outer != null && outer - end < 0 ? outer : end);
+        Long outer = begin(limit);
         try {
             return work.on(connection);
         } finally {
-            if (outer == null) {
-                END.remove();
-            } else {
-                END.set(outer);
-            }
+            END.set(outer);
         }
+    }
+
+    /** Like {@link #run}, but the work also cannot set a longer {@link #statementTimeout}. Do not nest calls. */
+    public static <T> T runStrictly(Duration limit, Supplier<T> work) {
+        Long outer = begin(limit);
+        STRICT.set(limit);
+        try {
+            return work.get();
+        } finally {
+            STRICT.remove();
+            END.set(outer);
+        }
+    }
+
+    /** Returns the end of the outer limit, or null. */
+    private static Long begin(Duration limit) {
+        Long outer = END.get();
+        long end = System.nanoTime() + limit.toNanos();
+        END.set(outer != null && outer - end < 0 ? outer : end);
+        return outer;
+    }
+
+    /** Returns the milliseconds that this thread may give each statement, if it asks for {@code wanted}. */
+    public static long statementTimeout(Duration wanted) {
+        return Math.min(wanted.toMillis(), Objects.requireNonNullElse(STRICT.get(), wanted).toMillis());
     }
 
     /** Runs work whose statements may each take {@code timeout}, also if that exceeds the timeout of the socket. */
@@ -58,7 +81,7 @@ public final class TimeLimit {
     /** Replaces the timeout of each statement, until the transaction ends. */
     public static void setStatementTimeout(Connection connection, Duration timeout) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(SET_STATEMENT_TIMEOUT + timeout.toMillis());
+            statement.execute(SET_STATEMENT_TIMEOUT + statementTimeout(timeout));
         }
     }
 

@@ -18,7 +18,7 @@ import apidrive.common.sql.SqlFailure;
 /**
  * Gives each client a share of the connections to the directory. So slow requests leave connections to other clients.
  * The directory's jobs together have one such share. Other work without a client, such as that of peers, is short,
- * and needs none. All work is also subject to the {@link LockWaits}. Thread-safe.
+ * and needs none. All work is also subject to the {@link ConnectionReserve}. Thread-safe.
  *
  * <p>Unlike a bulkhead, this also serves a client that is gone, because its request must still clean up.
  */
@@ -57,7 +57,7 @@ public final class ConnectionShares {
     private final FairQueue queue;
     /** Half of the connections. The victims of one account have many addresses, so their shares do not limit it. */
     private final FairQueue slowedByOthers;
-    private final LockWaits lockWaits;
+    private final ConnectionReserve reserve;
 
     /** Work that needs a second connection must not wait behind itself. */
     private final ThreadLocal<Boolean> hasPlace = ThreadLocal.withInitial(() -> false);
@@ -66,7 +66,7 @@ public final class ConnectionShares {
     public ConnectionShares(int connections) {
         this.queue = new FairQueue(connections, FairQueue.UNLIMITED);
         this.slowedByOthers = new FairQueue(Math.max(1, connections / 2), FairQueue.UNLIMITED);
-        this.lockWaits = new LockWaits(connections);
+        this.reserve = new ConnectionReserve(connections);
     }
 
     private <T> T run(Limit limit, boolean isRepeatable, Function<Optional<Duration>, T> work) {
@@ -74,17 +74,18 @@ public final class ConnectionShares {
             return work.apply(Optional.empty());
         }
         long start = System.nanoTime();
+        boolean isClientsChange = isRepeatable && limit.workload() == Workload.LONG && Client.current().isPresent();
         hasPlace.set(true);
-        try (LockWaits.Permit permit = lockWaits.newPermit()) {
+        try (ConnectionReserve.Permit permit = reserve.newPermit(isClientsChange)) {
             for (boolean isFirst = true; ; isFirst = false) {
                 try {
-                    return inShare(limit, start, () -> work.apply(permit.beginAttempt()));
+                    return inShare(limit, start, () -> permit.attempt(work));
                 } catch (SqlFailure e) {
                     start = isFirst ? System.nanoTime() : start;  // long work must still get its second attempt
                     if (!isRepeatable || !permit.wasMissingFor(e) || mustGiveUp(Client.current(), start)) {
                         throw e;
                     }
-                    permit.awaitNextAttempt();
+                    permit.awaitNextAttempt(e);
                 }
             }
         } finally {

@@ -22,6 +22,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectCommitter;
@@ -101,6 +102,25 @@ class BusyPoolTest {
         end.complete(null);
         writers.forEach(CompletableFuture::join);
         assertThat(database.number("SELECT count FROM public.counter WHERE id = 1")).isEqualTo(writers.size());
+    }
+
+    @Test
+    void slow_changes_of_several_addresses_leave_a_connection_and_then_commit_once() {
+        Database changes = directory.database().forWorkload(Workload.LONG);
+        Database.Work<Integer> slow = connection -> Sql.run(connection, """
+                DO $$ BEGIN
+                    INSERT INTO public.counter VALUES (3, 0);
+                    WHILE (SELECT count = 0 FROM public.counter WHERE id = 1) LOOP PERFORM pg_sleep(0.05); END LOOP;
+                END $$""");
+        List<CompletableFuture<Integer>> writers = Stream.of("b", "c", "d", "e").map(address ->
+                CompletableFuture.supplyAsync(() -> new FixedClient(address, "").serve(() -> changes.inTransaction(
+                        connection -> TimeLimit.extend(connection, Duration.ofMinutes(1), slow))), threads)).toList();
+        await().until(this::isPoolEmpty);
+
+        assertThat(increment("a", 1, true)).succeedsWithin(MAX_WAIT);
+
+        writers.forEach(CompletableFuture::join);
+        assertThat(database.number("SELECT count(*) FROM public.counter WHERE id = 3")).isEqualTo(writers.size());
     }
 
     @Test
