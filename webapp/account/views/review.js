@@ -124,12 +124,13 @@ function itemRow(item, session, reload) {
 }
 
 /** For example "Set up 14 Dec with the app password “laptop”, from 203.0.113.7". */
-function originOf({ CreatedAt, CreatedBy, CredentialKind, CredentialName, Client }, session) {
+function originOf({ CreatedAt, CreatedBy, CredentialKind, CredentialName, Client, Details }, session) {
   const unnamed = { password: 'the password', provider: 'single sign-on or a cloud account',
     'new-account': 'the account' };
   const credential = unnamed[CredentialKind] ?? `the ${CREDENTIALS[CredentialKind]} “${CredentialName}”`;
   const author = [session.Account, CredentialName, 'everybody'].includes(CreatedBy) ? '' : ` by ${CreatedBy}`;
-  return `Set up ${date(CreatedAt)}${author} with ${credential}, from ${Client}`;
+  const act = Details.IsWidened ? 'Another person’s share. A folder was first moved into it' : 'Set up';
+  return `${act} ${date(CreatedAt)}${author} with ${credential}, from ${Client}`;
 }
 
 function keepLinks(title, chosen, reload) {

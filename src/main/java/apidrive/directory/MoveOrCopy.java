@@ -3,12 +3,14 @@ package apidrive.directory;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.move.Renames;
+import apidrive.directory.origin.WidenedShares;
 import apidrive.directory.right.Right;
 
 /** The rules of moving and copying within one space. Each method is a part of a change. */
@@ -57,7 +59,22 @@ public final class MoveOrCopy {
         }
         long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
         change.log(Event.of(Action.MOVE, EntryPath.of(folder, newPath.key(), moved)).from(source.entryPath()));
+        recordArrival(change, newPath, folder, source.locked().found().entries());
         return newPath;
+    }
+
+    /**
+     * Records the {@link WidenedShares} of a folder that is in a new place; does nothing for a file.
+     *
+     * @param before the entries of this space that were above it before
+     */
+    public static void recordArrival(Change change, FilePath path, Found parent, List<Long> before)
+            throws SQLException {
+        if (path.isFolder()) {
+            List<Long> added = parent.entries().stream().filter(entry -> !before.contains(entry)).toList();
+            int rows = WidenedShares.record(change.connection(), parent.space(), added, change.caller().actor());
+            change.rows().add(rows);
+        }
     }
 
     /** Whether moving a file to the old name of a renamed one is a save. Renaming a file back is none. */

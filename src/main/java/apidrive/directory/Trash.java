@@ -171,9 +171,10 @@ public final class Trash {
         return directory.change(Action.RESTORE, path, caller, change -> {
             requireUnchanged(change, item);
             requireRestorer(change, item);
-            int space = change.destinationFolder(path).space();
-            FolderRows.requirePathsFit(change.connection(), space, number, path);
+            Found folder = change.destinationFolder(path);
+            FolderRows.requirePathsFit(change.connection(), folder.space(), number, path);
             restore(change, number, path);
+            MoveOrCopy.recordArrival(change, path, folder, List.of());
             return path;
         });
     }

@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -275,14 +274,9 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     /** The first column of every row. */
-    public List<String> texts(String sql) {
-        try (Connection connection = superuser().getConnection(); Statement statement = connection.createStatement();
-             var rows = statement.executeQuery(sql)) {
-            List<String> texts = new ArrayList<>();
-            while (rows.next()) {
-                texts.add(rows.getString(1));
-            }
-            return texts;
+    public List<String> texts(String sql, Object... values) {
+        try (Connection connection = superuser().getConnection()) {
+            return Sql.rows(connection, sql, row -> row.getString(1), values);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

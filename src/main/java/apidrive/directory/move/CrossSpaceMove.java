@@ -16,6 +16,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.FileWrite;
 import apidrive.directory.FolderRows;
+import apidrive.directory.MoveOrCopy;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -65,6 +66,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         source.leaveInTrash(moved);
         source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
         target.log(arrival.event().withDetail(Event.OTHER_SPACE));
+        MoveOrCopy.recordArrival(target, to, folder, List.of());
         MovedShares.lockAccounts(target.connection(), arrival.shares());
     }
 

@@ -75,7 +75,7 @@ final class MovedShares {
             target.rows().add(ROWS * copied.size());  // first, so that those of a refused move count as written
             Shares.requireFewEnough(connection, space, copied.stream().map(Copied::subject).distinct().toList());
             ids = copied.stream().map(Copied::id).toList();
-            Origins.recordNewShares(connection, space, ids, mover.actor());
+            Origins.addToShares(connection, space, ids, mover.actor());
             target.rows().add(Origins.copyOfShares(connection, tree.source(), space, ids));
             Suspension.ofForeignShares(connection, mover.actor(), tree.source(), space, ids);
         }

@@ -35,7 +35,7 @@ record Effects(Map<OriginKind, String> statements) {
             // A share that has moved between spaces has several origins. The first suspension saves the rights in all.
             SHARE, """
             WITH suspended AS (
-                UPDATE directory.origin SET saved = jsonb_build_object('Rights', array_remove(ARRAY[
+                UPDATE directory.origin SET saved = saved || jsonb_build_object('Rights', array_remove(ARRAY[
                            CASE WHEN may_see THEN 'see' END, CASE WHEN may_read THEN 'read' END,
                            CASE WHEN may_add THEN 'add' END, CASE WHEN may_change THEN 'change' END,
                            CASE WHEN may_delete THEN 'delete' END], NULL))

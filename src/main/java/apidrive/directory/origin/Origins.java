@@ -3,6 +3,7 @@ package apidrive.directory.origin;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -78,7 +79,8 @@ public final class Origins {
                                           credential_kind, credential_name)
             SELECT kind, unnest(?::uuid[]), space, account, actor, client, needs_review, credential, credential_kind,
                    credential_name
-              FROM directory.origin WHERE target = ? AND kind = 'share' AND space = ?""";
+              FROM directory.origin WHERE target = ? AND kind = 'share' AND space = ?
+               AND account IS NOT DISTINCT FROM ?::uuid""";
     private static final String COPY_OF_SHARES = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name, created_at, first_space)
@@ -177,13 +179,15 @@ public final class Origins {
         return account;
     }
 
-    /** Like {@link #record} for any number of shares that have no origin in this space, in a few statements. */
-    public static void recordNewShares(Connection connection, int space, List<UUID> shares, Audit.Actor actor)
+    /** Like {@link #add} for any number of shares of which the client's account is no origin, in a few statements. */
+    public static void addToShares(Connection connection, int space, List<UUID> shares, Audit.Actor actor)
             throws SQLException {
         if (!shares.isEmpty()) {
-            record(connection, new Target(OriginKind.SHARE, shares.get(0), Optional.of(space)), actor);
-            Sql.run(connection, REPEAT_FOR_SHARES,
-                    Sql.array(connection, "uuid", shares.subList(1, shares.size()), id -> id), shares.get(0), space);
+            UUID first = shares.get(0);
+            Optional<UUID> account =
+                    record(connection, new Target(OriginKind.SHARE, first, Optional.of(space)), actor, true);
+            Array others = Sql.array(connection, "uuid", shares.subList(1, shares.size()), id -> id);
+            Sql.run(connection, REPEAT_FOR_SHARES, others, first, space, account.orElse(null));
         }
     }
 

@@ -99,8 +99,8 @@ public final class Suspension {
     private static final String MARK_CROWDED = MARK.formatted("""
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
                 SELECT count(*) FROM directory.origin AS other
-                 WHERE other.space = origin.space AND other.target IN (origin.target, me.account))"""
-            .formatted(IS_OF_GROUP, Origins.MANAGES));
+                 WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s)"""
+            .formatted(IS_OF_GROUP, Origins.MANAGES, WidenedShares.IS_COUNTED));
     /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
     private static final String MARK_UNREVIEWED = MARK.formatted("""
             NOT %s AND EXISTS (

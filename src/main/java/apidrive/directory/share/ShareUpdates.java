@@ -23,6 +23,7 @@ import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.WidenedShares;
 import apidrive.directory.policy.LinkRules;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -49,7 +50,8 @@ public final class ShareUpdates {
             UPDATE directory.right
                SET may_see = ?, may_read = ?, may_add = ?, may_change = ?, may_delete = ?, ends_at = ?
              WHERE (space, entry, subject) IN (SELECT * FROM changed)""";
-    private static final String ORIGINS = "SELECT count(*) FROM directory.origin WHERE space = ? AND share = ?";
+    private static final String ORIGINS =
+            "SELECT count(*) FROM directory.origin WHERE space = ? AND share = ? AND " + WidenedShares.IS_COUNTED;
 
     /** An empty field stays as it is. An empty value in one of the last three removes it. */
     public record Update(Optional<Rights> rights, Optional<Optional<Instant>> endsAt,

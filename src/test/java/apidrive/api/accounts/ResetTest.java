@@ -715,8 +715,8 @@ class ResetTest {
             stranger.json("POST", "/api/drive/password-link", "Token", link.text(), "Password", NEW).is(401);
         }
 
-        assertThat(database.texts("SELECT name FROM directory.account WHERE reset_at > '"
-                + during.minusSeconds(1) + "'")).contains("mailer");
+        assertThat(database.texts("SELECT name FROM directory.account WHERE reset_at > ?", during.minusSeconds(1)))
+                .contains("mailer");
     }
 
     @Test
@@ -752,9 +752,52 @@ class ResetTest {
         victim.post(FILES + name + "-thief/in/docs/?move=docs/&space=" + name).is(200);
 
         stranger.get(link).is(404);
-        List<String> moved = database.texts("SELECT number FROM directory.origin WHERE actor = '" + name + "'");
+        List<String> moved = database.texts("SELECT number FROM directory.origin WHERE actor = ?", name);
         assertThat(ids(items(victim))).containsAll(moved);
         victim.ok("POST", REVIEW + "/keep", "Ids", moved, "KeepsUrls", true);
+        stranger.get(link).is(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reset_suspends_the_links_of_a_colleague_into_which_a_folder_was_moved(boolean isFromOwnSpace) {
+        String name = "widening-" + isFromOwnSpace;
+        TestClient thief = invite(admin, name);
+        TestClient colleague = invite(admin, name + "-colleague");
+        String team = name + "-team";
+        TestAccounts.createGroup(admin, team, name + ":editor", name + "-colleague:editor");
+        String source = FILES + (isFromOwnSpace ? name : team) + "/wages/";
+        thief.write(source + "file", "secret");
+        Stream.of("press", "other").forEach(top -> colleague.write(FILES + team + "/" + top + "/a/file", "open"));
+        List<String> links = Stream.generate(() -> createLink(colleague, team + "/press/")).limit(2).toList();
+        String other = createLink(colleague, team + "/other/");
+        thief.post(source + "?move=press/a/wages/&space=" + team).is(200);
+        thief.post(FILES + team + "/other/a/?move=other/b/a/").is(200);
+
+        TestClient victim = reset(name);
+
+        links.forEach(link -> stranger.get(link + "/a/wages/file").is(404));
+        stranger.get(other + "/b/a/file").is(200);
+        assertThat(kinds(victim)).containsExactly("share", "share");
+        victim.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        links.forEach(link -> stranger.get(link + "/a/file").is(200));
+    }
+
+    @Test
+    void a_share_that_got_a_folder_while_it_was_suspended_keeps_its_rights() {
+        TestClient creator = invite(admin, "first-reset");
+        TestClient mover = invite(admin, "second-reset");
+        String team = group("two-resets", "first-reset", "second-reset");
+        Stream.of("press", "news").forEach(folder -> creator.write(FILES + team + "/" + folder + "/file", "open"));
+        String link = createLink(creator, team + "/press/") + "/news/file";
+        TestClient first = reset("first-reset");
+        mover.post(FILES + team + "/news/?move=press/news/").is(200);
+
+        for (TestClient keeper : List.of(first, reset("second-reset"))) {
+            stranger.get(link).is(404);
+            keeper.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        }
+
         stranger.get(link).is(200);
     }
 
@@ -1138,7 +1181,7 @@ class ResetTest {
 
     private static List<String> locations(String space) {
         return database.texts("SELECT location FROM directory.piece_set JOIN directory.space USING (space) "
-                + "WHERE state = 'active' AND name = '" + space + "'");
+                + "WHERE state = 'active' AND name = ?", space);
     }
 
     private static String resetLink(String name) {
