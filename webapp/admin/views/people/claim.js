@@ -1,9 +1,10 @@
-// The question that comes with the first account: whether the drive stays open to all.
+// The questions that come with the first account: whether the drive stays open to all, and how much others may store.
 
 import { option } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
+import { quotaField, quotaOf } from '../../quota.js';
 import { changes, settingNote } from '../settings/rules.js';
 
 const NO_QUESTION = { fields: [], policy: () => undefined, finish: async () => {} };
@@ -18,7 +19,7 @@ export async function claimQuestion(isForAdministrator) {
   if (policy.IsClaimed && (!isForAdministrator || (await api.get('accounts')).some((one) => one.IsAdministrator))) {
     return NO_QUESTION;
   }
-  const stored = await api.get('strangers');
+  const [stored, { TotalBytes }] = await Promise.all([api.get('strangers'), api.get('storage')]);
   const closed = { PublicAccess: policy.IsOpenNetwork ? 'read' : 'none', OlderProtocols: [] };
   return {
     fields: [
@@ -26,12 +27,20 @@ export async function claimQuestion(isForAdministrator) {
         settingNote(policy, 'PublicAccess') ?? answers(policy)),
       stored.Addresses > 0 && option('Delete what was stored without signing in',
         { type: 'checkbox', name: 'deleteStored' }, `So far: ${describe(stored)}. You cannot undo this.`),
+      isForAdministrator && quotaField('Storage limit of further accounts and groups in GB',
+        policy.DefaultQuota ?? suggestedQuota(TotalBytes),
+        `Without a limit, one account can fill all ${bytes(TotalBytes)}. You can change each limit under People.`),
     ],
-    policy: ({ strangers }) =>
-      strangers && changes(policy, strangers === 'nobody' ? closed : { PublicAccess: 'write' }),
+    policy: (values) => changes(policy, {
+      ...values.strangers && (values.strangers === 'nobody' ? closed : { PublicAccess: 'write' }),
+      ...isForAdministrator && { DefaultQuota: quotaOf(values) },
+    }),
     finish: async (values) => 'deleteStored' in values && api.remove('strangers'),
   };
 }
+
+/** About a tenth: with its history and its deleted files, an account can take several times its quota. */
+const suggestedQuota = (capacity) => Number((capacity / 10).toPrecision(1)) || null;
 
 const answers = ({ IsOpenNetwork }) => [
   option('Nobody', { type: 'radio', name: 'strangers', value: 'nobody', checked: true },

@@ -1,12 +1,12 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
-import { button, emailField, field, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, emailField, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
 import { withMessages } from '../../../shared/http.js';
 import { usage } from '../../../shared/usage.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
-import { GB } from '../../format.js';
+import { quotaField, quotaOf } from '../../quota.js';
 import { administratorOption, displayNameField, endAccess, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
 import { NO_MEMBERS, membersField, saveMembers } from './members.js';
@@ -38,10 +38,8 @@ export async function edit(account, accounts, tools) {
   const places = own !== null && [['files', 'Open files'], ['trash', 'Open trash']].map(([view, text]) =>
     el('a', { class: 'button', href: `../drive/#${view}/${account.Name}` }, text));
   dialog.show(usage(space, places && el('span', { class: 'row' }, places)), form([
-    el('div', { class: 'columns' }, displayNameField(account.DisplayName), field('Storage limit in GB', {
-      name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
-      value: space.Quota === null ? null : space.Quota / GB,
-    })),
+    el('div', { class: 'columns' }, displayNameField(account.DisplayName),
+      quotaField('Storage limit in GB', space.Quota)),
     !account.IsGroup && emailField('E-mail address (optional)', { value: account.Email }),
     account.IsGroup ? membersField(account, accounts) : el('div', {},
       administratorOption({ checked: account.IsAdministrator, disabled }),
@@ -57,7 +55,7 @@ export async function edit(account, accounts, tools) {
       : button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword))),
     submit('Save'),
   ], async (values) => {
-    const quota = values.quota === '' ? null : Math.round(values.quota * GB);
+    const quota = quotaOf(values);
     const flags = account.IsGroup || disabled ? {}
       : { IsAdministrator: 'administrator' in values, IsDisabled: 'disabled' in values };
     const email = account.IsGroup ? {} : { Email: values.email || null };

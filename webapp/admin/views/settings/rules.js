@@ -3,7 +3,7 @@
 import { field, form, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el, intro } from '../../dom.js';
-import { GB } from '../../format.js';
+import { quotaField, quotaOf } from '../../quota.js';
 
 const OLDER_PROTOCOLS = [
   ['sos', 'SOS', 'Any client that may store can also replace blobs.'],
@@ -30,10 +30,8 @@ export const rules = {
       group('Registration', 'New accounts', checkbox('registration', policy.Registration,
         'People can create their own accounts',
         'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
-      field('Storage limit of new accounts and groups in GB', {
-        name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
-        value: policy.DefaultQuota === null ? null : policy.DefaultQuota / GB,
-      }),
+      quotaField('Storage limit of new accounts and groups in GB', policy.DefaultQuota,
+        'Without a limit, one account can fill the drive.'),
       group('PeopleAddStores', 'Clouds, computers and webhooks', checkbox('stores', policy.PeopleAddStores,
         'People can keep their files in their own clouds and computers, and add webhooks',
         'Otherwise only administrators add these.')),
@@ -48,7 +46,7 @@ export const rules = {
       await api.put('policy', changes(policy, {
         PublicAccess: values.access,
         Registration: 'registration' in values,
-        DefaultQuota: values.quota === '' ? null : Math.round(values.quota * GB),
+        DefaultQuota: quotaOf(values),
         PeopleAddStores: 'stores' in values,
         PublicBuckets: 'buckets' in values,
         MaxRetentionDays: Number(values.retention),

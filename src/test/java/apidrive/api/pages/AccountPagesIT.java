@@ -122,6 +122,7 @@ class AccountPagesIT {
     void the_first_administrator_creates_an_account_and_manages_people() {
         open("/admin/#" + linkToken(node));
         browser.click("Create your account");
+        browser.type("quota", Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
         browser.type("name", "ada", Keys.ENTER);
         browser.type("password", PASSWORD, Keys.ENTER);
         browser.awaitText("My files");

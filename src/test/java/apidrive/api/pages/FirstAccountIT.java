@@ -58,13 +58,17 @@ class FirstAccountIT {
             assertThat(stranger.get("/").header("Location")).isEqualTo("./drive/");
             stranger.get(NOTE).is(401);
             assertThat(admin.get(POLICY).document().get("OlderProtocols")).contains(List.of());
+            long capacity = admin.ok("GET", "/api/admin/storage").number("TotalBytes").orElseThrow();
+            assertThat(admin.ok("GET", POLICY).number("DefaultQuota").orElseThrow())
+                    .isBetween(capacity / 15, capacity / 7);
+            assertThat(admin.ok("GET", "/api/admin/spaces/ada").get("Quota")).isEmpty();
             await().until(() -> admin.get(NOTE).status() == 404);
 
             browser.open(node.uri("/admin/#settings/rules"));
             browser.clickOn("[name=access][value=write]");
             browser.type("sos", Keys.SPACE);
             browser.type("retention", Keys.chord(Keys.CONTROL, "a"), "30");
-            browser.type("quota", "2.5", Keys.ENTER);
+            browser.type("quota", Keys.chord(Keys.CONTROL, "a"), "2.5", Keys.ENTER);
 
             browser.awaitText("The rules are saved.");
             browser.assertFitsAndIsAccessible("rules");
