@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -42,12 +41,11 @@ public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenti
 
     /** Stores a chunk without waiting. May throw BUSY or QUOTA_EXCEEDED instead of returning a future. */
     CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Owner owner) {
-        Consumer<Boolean> onEnd = limits.admitChunk(owner, chunk.id());
+        Runnable onEnd = limits.admitChunk(owner, chunk.id(), writeConcern);
         try {
-            return chunks.submit(chunk, writeConcern, owner)
-                    .whenComplete((stored, failure) -> onEnd.accept(failure == null));
+            return chunks.submit(chunk, writeConcern, owner).whenComplete((stored, failure) -> onEnd.run());
         } catch (RuntimeException e) {
-            onEnd.accept(false);
+            onEnd.run();
             throw e;
         }
     }
@@ -74,14 +72,11 @@ public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenti
     }
 
     private WriteResult store(Chunk chunk, WriteConcern writeConcern, Owner owner) {
-        Consumer<Boolean> onEnd = limits.admitChunk(owner, chunk.id());
-        boolean isStored = false;
+        Runnable onEnd = limits.admitChunk(owner, chunk.id(), writeConcern);
         try {
-            WriteResult stored = chunks.store(chunk, writeConcern, owner);
-            isStored = true;
-            return stored;
+            return chunks.store(chunk, writeConcern, owner);
         } finally {
-            onEnd.accept(isStored);
+            onEnd.run();
         }
     }
 }

@@ -33,7 +33,7 @@ public final class LeaseOwnerTable {
             SELECT 'strangers', sum(chunks), sum(bytes) FROM counted WHERE owner LIKE 'address %'""";
     private static final String HAS = """
             SELECT FROM apidrive.lease_owner JOIN apidrive.chunk ON chunk.id = lease_owner.chunk
-             WHERE id = ? AND owner = ? AND leased_until > ?""";
+             WHERE id = ? AND owner = ? AND leased_until > ? AND copies >= ?""";
     private static final String PAGE = """
             SELECT chunk FROM apidrive.lease_owner WHERE chunk > ? AND owner BETWEEN ? AND ? ORDER BY chunk LIMIT ?""";
     private static final String DELETE =
@@ -69,9 +69,9 @@ public final class LeaseOwnerTable {
                 clock.instant(), limit).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Whether this node has the chunk with a lease that counts against the owner. */
-    public boolean has(Owner owner, ChunkId id) {
-        return database.first(HAS, row -> true, id.uuid(), owner.id(), clock.instant()).isPresent();
+    /** Whether this node has the chunk with a lease that counts against the owner, and this many copies. */
+    public boolean has(Owner owner, ChunkId id, int copies) {
+        return database.first(HAS, row -> true, id.uuid(), owner.id(), clock.instant(), copies).isPresent();
     }
 
     /**

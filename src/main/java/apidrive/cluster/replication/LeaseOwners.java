@@ -23,6 +23,7 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.owner.Owner;
 import apidrive.common.owner.Strangers;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -64,9 +65,14 @@ public final class LeaseOwners {
                 : List.of(route(COUNT, call -> countHere()), route(REMOVE, this::removeHere));
     }
 
-    /** Whether this node has a copy of the chunk that counts against the owner. */
-    public boolean has(Owner owner, ChunkId id) {
-        return table.has(owner, id);
+    /** Whether this node has a copy of the chunk that counts against the owner, with all requested copies. */
+    public boolean has(Owner owner, ChunkId id, int requested) {
+        return table.has(owner, id, requested);
+    }
+
+    /** Returns the most that a chunk with this many copies adds to the {@link #count}, in bytes; at least one slot. */
+    public long bytesOfChunk(int requested) {
+        return (long) Chunk.MAX_BYTES * Math.max(copies, Math.min(requested, network.size())) / copies;
     }
 
     /** Whether a write that asks for this many copies gets more than the default number, with the present nodes. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,7 +18,6 @@ import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
-import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import com.google.common.primitives.Longs;
 
@@ -131,27 +129,29 @@ public final class OwnerLimits {
     }
 
     /**
-     * Admits a single chunk. Returns a callback that must be told once whether the chunk was stored. Never waits for a
-     * directory that is away, and for a stranger does not ask it at all.
+     * Admits a single chunk. Never waits for a directory that is away, and for a stranger does not ask it at all.
+     *
+     * @return what to run once when the write ends. A failed one counts until the next count too: it may leave copies
      */
-    public Consumer<Boolean> admitChunk(Owner owner, ChunkId id) {
+    public Runnable admitChunk(Owner owner, ChunkId id, WriteConcern writeConcern) {
         if (isExempt(owner)) {
-            return isStored -> { };
+            return () -> { };
         }
         if (!owner.isStranger()) {
             balances.readIfStale(owner);
         }
-        if (refusal(owner, Chunk.MAX_BYTES, meter::used).isPresent() && leases.has(owner, id)) {
-            return isStored -> { };
+        long bytes = leases.bytesOfChunk(writeConcern.copies());
+        if (refusal(owner, bytes, meter::used).isPresent() && leases.has(owner, id, writeConcern.copies())) {
+            return () -> { };
         }
-        begin(owner, Chunk.MAX_BYTES, () -> {
+        begin(owner, bytes, () -> {
             synchronized (counting) {
                 if (meter.hasUncounted(owner)) {
                     meter.count(leases::count);
                 }
             }
         });
-        return isStored -> meter.end(owner, Chunk.MAX_BYTES, isStored);
+        return () -> meter.end(owner, bytes, true);
     }
 
     /**

@@ -47,6 +47,19 @@ class StrangersInNetworkIT {
     }
 
     @Test
+    void an_address_at_its_limit_gets_no_further_copies_of_its_chunks() {
+        Map<String, String> settings = Map.of("slots", "40", "anonymous-share", "10", "trusted-proxies", "127.0.0.1");
+        try (TestNode node = TestNode.start(settings)) {
+            TestClient eve = TestClient.of(node).with("X-Forwarded-For", "192.0.2.1");
+            eve.put("/api/drive/chunk?copies=1", "cheap").is(200);
+            StrangersTest.fill(eve);
+
+            eve.put("/api/drive/chunk?copies=1", "cheap").is(200);
+            eve.put("/api/drive/chunk?copies=8", "cheap").is(507);
+        }
+    }
+
+    @Test
     void the_files_and_objects_of_strangers_get_no_extra_copies() {
         Map<String, String> oneCopy =
                 Map.of("copies", "1", "ack", "1", "anonymous-share", "10", "trusted-proxies", "127.0.0.1");
