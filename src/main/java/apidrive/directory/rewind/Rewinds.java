@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
@@ -44,6 +45,7 @@ public final class Rewinds {
     private static final Duration MAX_COMPARISON = Duration.ofMinutes(10);
     private static final int MAX_COMPARISONS = 2;  // each can have some GB of temporary files
     /** How long the request itself runs steps, so that a small rewind has ended when the client gets its answer. */
+    private static final int STEP_BYTES = 128;  // a row of a plan with its index entry
     private static final Duration IN_REQUEST = Duration.ofSeconds(3);
 
     private static final String FIND = Rewind.SELECT + "WHERE name = ?";
@@ -88,6 +90,8 @@ public final class Rewinds {
 
     private final Directory directory;
     private final Database database;
+    /** The steps of a plan that is rolled back or stopped are dead rows, which no quota counts. */
+    private final WriteBudget planBudget = new WriteBudget();
     private final Bulkhead comparisons = new Bulkhead(MAX_COMPARISONS, "other rewinds are being prepared");
 
     public Rewinds(Directory directory, Database database) {
@@ -134,7 +138,9 @@ public final class Rewinds {
         Instant now = directory.now();
         read(folder, moment, caller, past -> Comparison.of(past, folder, caller));  // checks the rights and the path
         stopIfBeforeReset(folder.space(), caller);
+        planBudget.await(caller.owner().id());
         Rewind rewind = comparisons.run(() -> {
+            planBudget.requireShortWait(caller.owner().id());
             if (read(folder, moment, caller, past -> needsParent(Comparison.of(past, folder, caller), folder))) {
                 directory.createFolder(folder.parent(), caller);
             }
@@ -201,7 +207,7 @@ public final class Rewinds {
         Quota.requireReserve(past.connection(), folder.space());
     }
 
-    private static Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
+    private Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
         Connection connection = past.connection();
         requireReserves(past, folder);
         Comparison comparison = Comparison.of(past, folder, caller);
@@ -210,6 +216,7 @@ public final class Rewinds {
             return requireSame(find(connection, folder.space()), folder, past.moment());
         }
         Sql.each(connection, PLAN, row -> {
+            planBudget.add(caller.owner().id(), row.getLong(1) * STEP_BYTES);
             if (row.getString(2) != null) {
                 throw Comparison.refusal(row.getString(2));
             }
