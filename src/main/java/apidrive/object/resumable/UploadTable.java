@@ -59,7 +59,8 @@ final class UploadTable {
                SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?,
                    writer = NULL, pin = NULL
              WHERE id = ? AND writer = ?""";
-    private static final String ADD_DISCARDED = "UPDATE directory.upload SET discarded = discarded + ? WHERE id = ?";
+    private static final String ADD_DISCARDED =
+            "UPDATE directory.upload SET discarded = discarded + ? WHERE id = ? AND root IS NULL";
     private static final String DISCARDED = "SELECT discarded FROM directory.upload WHERE id = ? AND discarded > 0";
     private static final String ADD_TO_OBJECT = "UPDATE directory.object_pin SET size = size + ? WHERE pin = ?";
     private static final String ADD_TO_DELETED = "UPDATE directory.pending_release SET size = size + ? WHERE pin = ?";
