@@ -28,7 +28,8 @@ export function moveWarning(items, folder) {
     ...closing,
     isByCopy ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
       : el('p', { class: 'soft' }, 'Earlier versions move here too.'),
-    !isByCopy && isReceived(folder) && leaving.some(isReceived) && warning('Any links and shares of the owner end.'),
+    !isByCopy && leaving.some(isReceived) && warning(isReceived(folder) ? 'Any links and shares of the owner end.'
+      : 'Any links and shares of the owner are suspended until you review them.'),
     ...ending.length > 0 ? [warning('These links and shares end:'), el('ul', { class: 'ending-shares' },
       ending.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
       ending.length > MOST_NAMED && el('li', {}, `and ${count(ending.length - MOST_NAMED)} more`))] : [],
