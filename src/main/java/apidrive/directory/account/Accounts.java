@@ -273,10 +273,10 @@ public final class Accounts {
     public void setEmail(String name, Optional<String> email, Audit.Actor actor) {
         database.run(connection -> {
             Account account = lock(connection, name);
-            setEmail(connection, account.id(), email);
-            if (email.isPresent() && lock(connection, name).equals(account)) {
+            if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {
                 return;  // a new origin would hide an intruder's address from the reset
             }
+            setEmail(connection, account.id(), email);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (email.isEmpty() && account.email().isEmpty()) {
                 return;

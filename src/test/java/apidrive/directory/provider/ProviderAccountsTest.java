@@ -284,6 +284,7 @@ class ProviderAccountsTest {
         links.add(OIDC, person("1", "thief"));
         links.link(OIDC, "1", Optional.of("victim"), victim);
         providers.delete(OIDC, victim);
+        accounts.setEmail("victim", Optional.of("Thief@example.org"), victim);  // no change
         assertThat(accounts.findByEmail("thief@example.org")).isPresent();
         assertThat(accounts.findByResetEmail("thief@example.org")).isEmpty();
 
