@@ -12,6 +12,7 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
+import apidrive.common.wire.Chunk;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
@@ -140,7 +141,8 @@ public final class Multiparts {
             Multipart upload = lock(change, key.space(), chosen.upload().id());
             List<Multipart.Part> stored = PartRows.ofUpload(connection, upload, 0, Integer.MAX_VALUE);
             if (!PartRows.pins(stored).containsAll(PartRows.pins(chosen.parts()))) {
-                PendingReleases.add(connection, Deleted.withoutPayer(list.content()), change.now());
+                Deleted unused = new Deleted(list.content(), caller.owner().id(), Chunk.MAX_BYTES);
+                PendingReleases.add(connection, List.of(unused), change.now());
                 return upload.result();
             }
             change.rows().addRewrittenRows(stored.size());

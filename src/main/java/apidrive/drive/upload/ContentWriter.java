@@ -80,13 +80,16 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         SpaceSettings settings =
                 isChecked ? services.directory().settings(destination.space()) : checkedSettings(destination);
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
-        Owner space = Owner.ofSpace(destination.space());
-        try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room,
-                Suppliers.memoize(() -> services.directory().quota(destination.space())))) {
+        try (Reservation reserved = reserveIn(destination.space(), room)) {
             return services.writer().writeEncrypted(reserved.count(bytes), hasher, encoding,
                     upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
                     committer(destination, upload, () -> Optional.of(new PrivateContent(encoding, hasher.md5()))));
         }
+    }
+
+    private Reservation reserveIn(String space, long room) {
+        return services.owners().reserveIn(Owner.ofSpace(space), caller.owner(), room,
+                Suppliers.memoize(() -> services.directory().quota(space)));
     }
 
     /**
@@ -140,7 +143,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             throws IOException {
         OpenObject stored = key.isPresent() ? services.reader().openTree(root) : services.reader().open(root);
         long size = stored.object().size();
-        requireRoom(destination.room().getAsLong(), size);
+        long room = destination.room().getAsLong();
+        requireRoom(room, size);
         admitPin(destination.space());
         Optional<PrivateUpload> hashes = key.map(secret -> services.staged().privateUpload(root, secret));
         OpenObject plain = hashes.map(found -> stored.decrypted(key.get(), found.digests())).orElse(stored);
@@ -152,8 +156,14 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed() && !mayBeInline(destination, size);
         if (isDefault && FilePath.isPublic(destination.space()) == key.isEmpty()) {
             LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());
-            return services.pinner().pinAndCommit(plain, upload.label(), committer(destination, upload,
-                    () -> hashes.map(all -> new PrivateContent(new ContentEncoding(key.get(), false), all.md5()))));
+            Optional<PrivateContent> content =
+                    hashes.map(all -> new PrivateContent(new ContentEncoding(key.get(), false), all.md5()));
+            try (Reservation reserved = key.isPresent() ? reserveIn(destination.space(), room)
+                    : services.owners().reservePinning(Owner.ofSpace(destination.space()), caller.owner())) {
+                reserved.add(size);
+                return services.pinner()
+                        .pinAndCommit(plain, upload.label(), committer(destination, upload, () -> content));
+            }
         }
         try (RangeReader all = plain.openRange(0, size)) {
             return write(destination, new Upload(all.stream(), size, upload.label(), upload.metadata(),

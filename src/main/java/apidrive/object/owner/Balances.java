@@ -59,8 +59,10 @@ final class Balances {
     }
 
     /** Asks the directory, and throws if it is away. */
-    void read(Owner owner) {
-        remember(owner, usage.balance(owner));
+    OwnerUsage.Balance read(Owner owner) {
+        OwnerUsage.Balance balance = usage.balance(owner);
+        remember(owner, balance);
+        return balance;
     }
 
     /**

@@ -58,10 +58,13 @@ public final class DeletedDataJob implements Job {
     private static final Duration MAX_LAG = Duration.ofSeconds(1);  // twice the interval of releases
     private static final Duration MAX_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
 
-    /** The pins of a private space do not count: the limit on its log applies to its deletions. */
+    /**
+     * A private space may release twice as many pins as its log can have deletions in that time. Only files of many
+     * tiny parts take it there.
+     */
     private static final String PAYERS = """
             WITH sums AS (
-                SELECT payer, sum(size) AS bytes, sum(pins) FILTER (WHERE payer NOT LIKE 'space %%') AS pins,
+                SELECT payer, sum(size) AS bytes, sum(pins) AS pins,
                        min(due_at) < ? AS lags, sum(unvacuumed) - ? AS unvacuumed
                   FROM (SELECT payer, size + %4$d AS size, 1 AS pins, due_at, 0 AS unvacuumed
                           FROM directory.pending_release
@@ -69,14 +72,16 @@ public final class DeletedDataJob implements Job {
                         SELECT payer, 0, pins, NULL, directory.unvacuumed(bytes, now() - at)
                           FROM directory.release_count) AS deleted
                  GROUP BY payer)
-            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, pins >= %1$d, NOT %2$s, lags,
+            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, has_too_many, NOT %2$s, lags,
                    unvacuumed > COALESCE(quota, 0)
               FROM sums LEFT JOIN directory.space
                 ON name = CASE WHEN payer LIKE 'space %%' THEN substr(payer, 7) END
-                OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END
+                OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END,
+                   LATERAL (SELECT pins >= greatest(%1$d, CASE WHEN payer LIKE 'space %%' THEN row_limit / 64 END))
+                   AS counted (has_too_many)
              WHERE (payer LIKE 'address %%' OR quota IS NOT NULL)
-               AND (greatest(bytes, unvacuumed) > COALESCE(quota, 0) OR pins >= %1$d)
-             ORDER BY pins >= %1$d IS TRUE DESC, excess DESC LIMIT %3$d"""
+               AND (greatest(bytes, unvacuumed) > COALESCE(quota, 0) OR has_too_many)
+             ORDER BY has_too_many DESC, excess DESC LIMIT %3$d"""
             .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
     /** Not the budget of the history, but an upper bound of it. */
     private static final String WITH_TOO_MUCH_HISTORY =

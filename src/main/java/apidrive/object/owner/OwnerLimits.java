@@ -102,6 +102,18 @@ public final class OwnerLimits {
         }));
     }
 
+    /**
+     * Begins to pin an existing object for a public file. The running ones of an owner share its whole limit, and not
+     * what is left of it, because the object may count there already.
+     */
+    public Reservation reservePinning(Owner space, Owner owner) {
+        if (isExempt(owner)) {
+            return new Reservation(Optional.empty());
+        }
+        long limit = (owner.isStranger() ? share.ofOneAddress() : balances.read(owner).quota()).orElse(Long.MAX_VALUE);
+        return reserveIn(space, owner, limit, () -> limit);
+    }
+
     /** Begins an upload of {@code length} bytes, or -1 if that is unknown. Refuses it now if it cannot fit. */
     public Reservation reserve(Owner owner, long length) {
         if (isExempt(owner)) {

@@ -30,6 +30,12 @@ public final class Reservation implements AutoCloseable {
         this.counter = counter;
     }
 
+    /** Reserves bytes. May wait. Throws QUOTA_EXCEEDED if they do not fit, and BUSY. */
+    public void add(long bytes) {
+        counter.ifPresent(limited -> limited.add(bytes));
+        reserved.addAndGet(bytes);
+    }
+
     /** Returns a stream that reserves each byte that is read. It throws QUOTA_EXCEEDED when they no longer fit. */
     public InputStream count(InputStream body) {
         return counter.isEmpty() ? body : new BulkFilter(body) {
@@ -37,8 +43,7 @@ public final class Reservation implements AutoCloseable {
             protected int readSome(byte[] into, int offset, int length) throws IOException {
                 int read = in.read(into, offset, length);
                 if (read > 0) {
-                    counter.get().add(read);
-                    reserved.addAndGet(read);
+                    add(read);
                 }
                 return read;
             }

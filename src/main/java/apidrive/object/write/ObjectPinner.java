@@ -58,7 +58,7 @@ public final class ObjectPinner {
             StoredObject found = object.object();
             return committer.commit(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
         } catch (RuntimeException | Error e) {
-            committer.releaseAfter(e, pin, 0, isCommitting);
+            committer.releaseAfter(e, pin, object.object().size(), isCommitting);  // it may be the only pin by now
             throw e;
         }
     }

@@ -161,6 +161,28 @@ class DeletedDataTest {
     }
 
     @Test
+    void a_refused_file_from_an_object_counts_as_deleted_because_its_pin_has_kept_the_chunks() {
+        String location = root.put("/api/drive/object", random(2 * MIB)).is(201).header("Location");
+
+        account("keeper", MIB).put(FILES + "public/kept?root=" + location.replaceAll(".*/", ""), "").is(507);
+
+        await().until(() -> node.directory().number("""
+                SELECT sum(bytes) FROM directory.release_count JOIN directory.account ON payer = 'account ' || account
+                 WHERE name = 'keeper'""") >= 2 * MIB);
+        root.delete(location).is(204);
+    }
+
+    @Test
+    void an_object_far_above_the_limit_is_refused_before_it_is_pinned() {
+        String location = root.put("/api/drive/object", new byte[20 * MIB]).is(201).header("Location");
+
+        Reply refusal = account("pinner", MIB).put(FILES + "public/far?root=" + location.replaceAll(".*/", ""), "");
+
+        assertThat(refusal.is(507).text()).contains("running uploads");
+        root.delete(location).is(204);
+    }
+
+    @Test
     void properties_in_a_public_space_count_against_the_quota() {
         TestClient ida = account("ida", 20_000);
         TestClient dav = ida.bearer(TestAccounts.appPassword(ida));
@@ -280,6 +302,19 @@ class DeletedDataTest {
                 eve.post("/api/drive/upload", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1"))
                 .map(Reply::status)).containsOnly(507);
         from(5).put("/api/drive/object", "more").is(201);
+    }
+
+    @Test
+    void a_million_released_parts_stop_the_uploads_of_a_small_space() {
+        TestClient small = account("small", MIB);
+        TestClient large = account("large", 1_000L * MIB);
+
+        node.directory().execute("""
+                INSERT INTO directory.release_count
+                VALUES ('space small', current_date, 1e6), ('space large', current_date, 1e6)""");
+
+        await().until(() -> small.put(FILES + "small/file", "more").status() == 507);
+        large.put(FILES + "large/file", "more").is(201);
     }
 
     @Test
