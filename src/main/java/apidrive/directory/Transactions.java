@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import apidrive.common.batch.Client;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -91,6 +92,7 @@ public final class Transactions {
     }
 
     private void admit(Caller caller) {
+        Client.requireNotCancelled();
         beforeChange.run();
         writeBudget.await(caller.owner().id());
     }

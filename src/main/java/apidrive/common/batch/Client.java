@@ -1,5 +1,7 @@
 package apidrive.common.batch;
 
+import static apidrive.common.problem.Problem.BUSY;
+
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,6 +40,16 @@ public interface Client {
             return work.get();
         } finally {
             CURRENT.set(before);
+        }
+    }
+
+    /**
+     * Throws BUSY if the node has cancelled this thread's request, except in {@link #runWithoutTimeout}. Call it in
+     * long work that neither reads from the client nor writes to it.
+     */
+    static void requireNotCancelled() {
+        if (current().filter(Client::isCancelled).isPresent() && !HAS_NO_TIMEOUT.get()) {
+            throw BUSY.because("the request was cancelled while others were waiting", Duration.ofSeconds(5));
         }
     }
 
@@ -96,6 +108,9 @@ public interface Client {
 
     /** How far the client is behind the minimum data rate; zero exactly if the node is not waiting for it now. */
     Duration lag();
+
+    /** Whether {@link #cancel} was called. */
+    boolean isCancelled();
 
     /** Whether the transfer was cancelled, or the connection is known to be closed. */
     boolean isGone();

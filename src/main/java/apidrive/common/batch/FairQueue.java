@@ -36,6 +36,7 @@ public final class FairQueue {
     private static final long CREDENTIAL_FACTOR = 2;
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(3);  // a few lost packets
     private static final Duration TOLERATED_WAIT = Duration.ofSeconds(5);  // of an address that has no place
+    private static final int MAX_CANCELLATIONS = 3;  // of a ticket that does not end; then another must give way
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** A request for a place. */
@@ -47,6 +48,7 @@ public final class FairQueue {
         private Share<Ticket> address;
         private Share<Ticket> credential;
         private boolean isEvicted;
+        private int cancellations;
         private long nextCancellationAt = enteredAt;
 
         private Ticket(Optional<Client> client, boolean hasShare) {
@@ -217,7 +219,8 @@ public final class FairQueue {
     private synchronized List<Client> chooseSlowClients() {
         List<Ticket> unserved = new ArrayList<>(waiting);
         unserved.sort(Comparator.comparingLong(ticket -> ticket.address.places()));  // as they will get their places
-        running.stream().filter(ticket -> ticket.isEvicted).forEach(ending -> removeSuccessor(ending, unserved));
+        running.stream().filter(ticket -> ticket.isEvicted && ticket.cancellations < MAX_CANCELLATIONS)
+                .forEach(ending -> removeSuccessor(ending, unserved));
         for (Ticket slow : slowestFirst()) {
             slow.isEvicted = slow.isEvicted || removeSuccessor(slow, unserved);
         }
@@ -227,7 +230,10 @@ public final class FairQueue {
         // Now and then also those of earlier calls: cancelling does not end an answer that begins later.
         long now = System.nanoTime();
         List<Ticket> due = running.stream().filter(one -> one.isEvicted && now - one.nextCancellationAt >= 0).toList();
-        due.forEach(ticket -> ticket.nextCancellationAt = now + TOLERATED_LAG.toNanos());
+        for (Ticket ticket : due) {
+            ticket.cancellations++;
+            ticket.nextCancellationAt = now + TOLERATED_LAG.toNanos();
+        }
         return due.stream().map(ticket -> ticket.client.orElseThrow()).toList();
     }
 

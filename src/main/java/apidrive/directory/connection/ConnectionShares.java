@@ -25,12 +25,12 @@ import apidrive.common.sql.SqlFailure;
 public final class ConnectionShares {
     private static final Duration MIN_WAIT = Duration.ofMinutes(1);  // as long as a statement may take
     private static final Duration RETRY = Duration.ofSeconds(5);
-    private static final Duration JOB_WAIT = Duration.ofSeconds(5);  // other jobs need its thread
+    private static final Duration SHORT_WAIT = Duration.ofSeconds(5);  // others need the thread
 
     /**
      * Runs work in a share of the pool that is in use. A request fails with BUSY after {@link Client#maxWait}, but not
      * within a minute, and if {@link Client#mustStop}; never in {@link Client#runWithoutTimeout}. A job fails after
-     * five seconds, as it does if the pool is empty.
+     * five seconds, as it does if the pool is empty, and so does a cancelled request.
      *
      * @param isUp     if false, the wait ends: the work then waits for the directory, and requests must not do that
      *                 one after another
@@ -129,8 +129,8 @@ public final class ConnectionShares {
     }
 
     private static boolean mustGiveUp(Optional<Client> client, long startNanos) {
-        long maxNanos = client.map(known -> Math.max(MIN_WAIT.toNanos(), known.maxWait().toNanos()))
-                .orElse(JOB_WAIT.toNanos());
+        long maxNanos = client.filter(known -> !known.isCancelled())
+                .map(known -> Math.max(MIN_WAIT.toNanos(), known.maxWait().toNanos())).orElse(SHORT_WAIT.toNanos());
         return !Client.HAS_NO_TIMEOUT.get()
                 && (client.filter(Client::mustStop).isPresent() || System.nanoTime() - startNanos > maxNanos);
     }

@@ -255,8 +255,13 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     @Override
+    public synchronized boolean isCancelled() {
+        return cancellation != null;
+    }
+
+    @Override
     public synchronized boolean isGone() {
-        return cancellation != null || out.hasFailed();
+        return isCancelled() || out.hasFailed();
     }
 
     @Override

@@ -140,6 +140,7 @@ public final class DeletedDataJob implements Job {
      */
     void requireAllowed(Owner payer) {
         for (long waits = 0; waiting.contains(payer.id()); waits++) {
+            Client.requireNotCancelled();
             Client.current().ifPresent(Client::endTurn);
             if (waits == MAX_WAIT.dividedBy(INTERVAL) || !Threads.sleep(INTERVAL)) {
                 throw BUSY.because("the space of your deleted data and failed uploads is still being freed", MAX_WAIT);

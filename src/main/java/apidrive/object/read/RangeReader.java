@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
+import apidrive.common.batch.Client;
 import apidrive.object.BlockStream;
 
 /** A range of an object's bytes that is being read. */
@@ -38,9 +39,12 @@ public final class RangeReader implements AutoCloseable {
         }
     }
 
-    /** Returns the bytes as a stream, which can be read until this reader is closed. */
+    /** Returns the bytes as a stream, which can be read until this reader is closed or its request cancelled. */
     public InputStream stream() {
-        return new BlockStream(blocks::get);
+        return new BlockStream(() -> {
+            Client.requireNotCancelled();  // a copy would not notice otherwise
+            return blocks.get();
+        });
     }
 
     /** Returns a reader of the blocks that {@code decoded} produces from this reader's bytes. */

@@ -141,6 +141,10 @@ class FairQueueTest {
         full.evictSlowClients();
 
         assertThat(cancelled).containsExactly("a");
+        assertThat(Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
+            full.evictSlowClients();
+            return cancelled.contains("b");
+        })).as("the next one is cancelled, because the first does not end").isTrue();
     }
 
     private FairQueue.Ticket enter(String address, int lagSeconds) {

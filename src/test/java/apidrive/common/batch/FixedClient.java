@@ -40,6 +40,11 @@ public record FixedClient(String address, String credential, Duration lag, Set<S
 
     @Override
     public boolean isGone() {
+        return isCancelled();
+    }
+
+    @Override
+    public boolean isCancelled() {
         return cancelled.contains(address);
     }
 

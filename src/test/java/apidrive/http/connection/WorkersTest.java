@@ -43,6 +43,11 @@ class WorkersTest {
         }
 
         @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
         public void notePermit() {
             // its memory is not counted
         }
