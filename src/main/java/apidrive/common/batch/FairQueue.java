@@ -35,7 +35,9 @@ public final class FairQueue {
     private static final long ADDRESS_FACTOR = 3;
     private static final long CREDENTIAL_FACTOR = 2;
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(3);  // a few lost packets
-    private static final Duration TOLERATED_WAIT = Duration.ofSeconds(5);  // of an address that has no place
+    private static final Duration TOLERATED_WAIT = Duration.ofSeconds(5);
+    /** With less, the shares of just two busy addresses could cost one of them a transfer. */
+    private static final long STARVING_FACTOR = 8;
     private static final int MAX_CANCELLATIONS = 3;  // of a ticket that does not end; then another must give way
     private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -136,8 +138,8 @@ public final class FairQueue {
 
     /**
      * For each waiting ticket, cancels one client that is below the minimum data rate, the slowest first. A client
-     * does not give way to one that has more places. If an address without a place has waited for five seconds, the
-     * address with the most loses its newest transfer, at any data rate, but never its only one.
+     * does not give way to one that has more places. If an address has waited for five seconds, the address with the
+     * most loses its newest transfer, at any data rate, if it then still has over eight times as many.
      */
     public void evictSlowClients() {
         chooseSlowClients().forEach(client -> client.cancel(
@@ -224,9 +226,9 @@ public final class FairQueue {
         for (Ticket slow : slowestFirst()) {
             slow.isEvicted = slow.isEvicted || removeSuccessor(slow, unserved);
         }
-        if (unserved.stream().anyMatch(FairQueue::isStarving)) {
-            newestOfLargest().ifPresent(newest -> newest.isEvicted = true);
-        }
+        unserved.stream().filter(FairQueue::hasWaitedLong).findFirst()
+                .flatMap(starving -> newestOfLargest(1 + STARVING_FACTOR * starving.address.places()))
+                .ifPresent(newest -> newest.isEvicted = true);
         // Now and then also those of earlier calls: cancelling does not end an answer that begins later.
         long now = System.nanoTime();
         List<Ticket> due = running.stream().filter(one -> one.isEvicted && now - one.nextCancellationAt >= 0).toList();
@@ -237,16 +239,16 @@ public final class FairQueue {
         return due.stream().map(ticket -> ticket.client.orElseThrow()).toList();
     }
 
-    private static boolean isStarving(Ticket ticket) {
-        return ticket.address.places() == 0 && System.nanoTime() - ticket.enteredAt > TOLERATED_WAIT.toNanos();
+    private static boolean hasWaitedLong(Ticket ticket) {
+        return System.nanoTime() - ticket.enteredAt > TOLERATED_WAIT.toNanos();
     }
 
-    private Optional<Ticket> newestOfLargest() {
+    private Optional<Ticket> newestOfLargest(long keptPlaces) {
         List<Ticket> staying =
                 running.stream().filter(ticket -> !ticket.isEvicted && ticket.client.isPresent()).toList();
         Map<Share<Ticket>, Long> places =
                 staying.stream().collect(Collectors.groupingBy(ticket -> ticket.address, Collectors.counting()));
-        return staying.stream().filter(ticket -> places.get(ticket.address) > 1)
+        return staying.stream().filter(ticket -> places.get(ticket.address) > keptPlaces)
                 .max(Comparator.comparingLong((Ticket ticket) -> places.get(ticket.address))
                         .thenComparingLong(ticket -> ticket.enteredAt));
     }

@@ -147,6 +147,22 @@ class FairQueueTest {
         })).as("the next one is cancelled, because the first does not end").isTrue();
     }
 
+    @Test
+    void two_addresses_cannot_hold_an_office_to_one_place() {
+        FairQueue full = new FairQueue(32, FairQueue.UNLIMITED);
+        IntStream.range(0, 30).forEach(number -> full.enter(
+                Optional.of(new FixedClient(number < 24 ? "a" : "b", "" + number, Duration.ZERO, cancelled))));
+        enter(full, "office", "ada");
+        assertThat(enter(full, "office", "ben").admitted()).isNotDone();
+
+        Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
+            full.evictSlowClients();
+            return !cancelled.isEmpty();
+        });
+
+        assertThat(cancelled).containsExactly("a");
+    }
+
     private FairQueue.Ticket enter(String address, int lagSeconds) {
         return queue.enter(Optional.of(new FixedClient(address, "", Duration.ofSeconds(lagSeconds), cancelled)));
     }
