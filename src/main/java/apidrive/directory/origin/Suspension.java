@@ -1,5 +1,6 @@
 package apidrive.directory.origin;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -53,10 +54,14 @@ public final class Suspension {
                  WHERE source.space = ? AND (owner.account = me.account OR owner.is_group
                        AND (me.is_administrator OR owner.account IN (
                             SELECT group_id FROM directory.membership WHERE member = me.account AND role <> 'viewer'))
-                       AND NOT EXISTS (
-                            SELECT FROM directory.account AS robbed, directory.space AS target
-                             WHERE target.space = origin.space AND robbed.account IN (me.account, target.account)
-                               AND robbed.reset_at > now() - interval '30 days')))""");
+                       AND (me.reset_at > now() - interval '30 days') IS NOT TRUE
+                       AND (SELECT is_group OR account = me.account
+                              FROM directory.space JOIN directory.account USING (account)
+                             WHERE space = origin.space)))""");
+    /** The owner or the managers of the space review these. */
+    private static final String MARK_MOVED_BY_OPERATOR = """
+            UPDATE directory.origin SET needs_review = true
+             WHERE space = ? AND share = ANY (?) AND account IS NULL AND first_space IS NULL RETURNING number, kind""";
     /**
      * What outlives an account in a group gets further origins: the account that took its rights there away, the
      * accounts that gave them, and the account's sponsors, which could make it an administrator.
@@ -286,14 +291,20 @@ public final class Suspension {
     /**
      * Suspends the shares that a client has moved out of another person's space, or out of a group in which it cannot
      * share. An intruder may have put them on a stolen folder, and wait for its owner to fetch it back.
-     * For 30 days after a reset of the mover or of the target's owner, that holds for any group.
+     * That holds for any group if the target is another person's space, if the mover had a reset in the last 30 days,
+     * or if no account is behind it.
      */
     public static void ofForeignShares(Connection connection, Audit.Actor mover, int from, int to, List<UUID> shares)
             throws SQLException {
-        Optional<UUID> account = shares.isEmpty() ? Optional.empty() : Origins.lockAccount(connection, mover);
+        if (shares.isEmpty()) {
+            return;
+        }
+        Optional<UUID> account = Origins.lockAccount(connection, mover);
+        Array ids = Sql.array(connection, "uuid", shares, id -> id);
         if (account.isPresent()) {
-            suspend(connection, MARK_FOREIGN_SHARES, account.get(), to,
-                    Sql.array(connection, "uuid", shares, id -> id), from);
+            suspend(connection, MARK_FOREIGN_SHARES, account.get(), to, ids, from);
+        } else {
+            suspend(connection, MARK_MOVED_BY_OPERATOR, to, ids);
         }
     }
 

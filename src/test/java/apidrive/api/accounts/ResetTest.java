@@ -819,6 +819,22 @@ class ResetTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"operator", "administrator"})
+    void a_folder_that_a_helper_fetches_from_a_thiefs_group_brings_no_working_link(String helper) {
+        String name = "helped-by-" + helper;
+        invite(admin, name);
+        TestClient thief = invite(admin, name + "-thief");
+        String team = group(name + "-team", name + "-thief");
+        thief.write(FILES + team + "/docs/file", "secret");
+        String link = createLink(thief, team + "/docs/") + "/file";
+        TestClient mover = helper.equals("operator") ? admin : inviteAdministrator(name + "-helper");
+
+        mover.post(FILES + team + "/docs/?move=docs/&space=" + name).is(200);
+
+        stranger.get(link).is(404);
+    }
+
     @Test
     void after_a_reset_a_folder_from_a_group_brings_no_working_link_either() {
         invite(admin, "lured");
