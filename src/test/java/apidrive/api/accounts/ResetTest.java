@@ -823,7 +823,7 @@ class ResetTest {
     @ValueSource(strings = {"operator", "administrator"})
     void a_folder_that_a_helper_fetches_from_a_thiefs_group_brings_no_working_link(String helper) {
         String name = "helped-by-" + helper;
-        invite(admin, name);
+        TestClient owner = invite(admin, name);
         TestClient thief = invite(admin, name + "-thief");
         String team = group(name + "-team", name + "-thief");
         thief.write(FILES + team + "/docs/file", "secret");
@@ -833,6 +833,10 @@ class ResetTest {
         mover.post(FILES + team + "/docs/?move=docs/&space=" + name).is(200);
 
         stranger.get(link).is(404);
+        (helper.equals("operator") ? owner : mover).ok("POST", REVIEW + "/keep", "Ids", database.texts("""
+                SELECT number FROM directory.origin JOIN directory.space USING (space)
+                 WHERE name = ? AND needs_review""", name), "KeepsUrls", true);
+        stranger.get(link).is(200);
     }
 
     @Test
