@@ -115,6 +115,14 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void a_new_person_does_not_get_the_name_of_an_account_that_was_just_deleted() {
+        localAdministrator("ada", root);
+        accounts.delete("ada", root);
+
+        assertThat(admit("1", "ada@thief.example").name()).isEqualTo("ada2");
+    }
+
+    @Test
     void a_deleted_account_comes_back_only_through_an_administrator() {
         admit("1", "ada", "sales");
         accounts.delete("ada", root);
