@@ -74,9 +74,14 @@ public final class OwnerLimits {
     /**
      * Begins an upload to a private space. The running uploads of one client there share its {@code room}, or else its
      * whole {@code quota}, because each of them may replace another file. The quota is read only if it is needed.
+     * All addresses count as one client, because the user of a link can have many.
      */
     public Reservation reserveIn(Owner space, Owner client, long room, Supplier<Long> quota) {
-        Owner both = Owner.of(space.id() + "/" + client.id());
+        return reserveTogether(client.isStranger() ? Owner.STRANGERS : client.id(), space, client, room, quota);
+    }
+
+    private Reservation reserveTogether(String group, Owner space, Owner client, long room, Supplier<Long> quota) {
+        Owner both = Owner.of(space.id() + "/" + group);
         boolean hasQuota = room != Long.MAX_VALUE;
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
@@ -84,7 +89,7 @@ public final class OwnerLimits {
                 deleted.requireAllowed(client);
                 deleted.requireAllowed(space);
                 if (hasQuota && !tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
-                    throw QUOTA_EXCEEDED.because("your running uploads together do not fit into the quota; delete "
+                    throw QUOTA_EXCEEDED.because("the running uploads together do not fit into the quota; delete "
                             + "files, or ask an administrator for more space");
                 }
             }
@@ -111,7 +116,7 @@ public final class OwnerLimits {
             return new Reservation(Optional.empty());
         }
         long limit = (owner.isStranger() ? share.ofOneAddress() : balances.read(owner).quota()).orElse(Long.MAX_VALUE);
-        return reserveIn(space, owner, limit, () -> limit);
+        return reserveTogether(owner.id(), space, owner, limit, () -> limit);
     }
 
     /** Begins an upload of {@code length} bytes, or -1 if that is unknown. Refuses it now if it cannot fit. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
@@ -361,6 +362,21 @@ class DeletedDataTest {
 
         first.get().is(201);
         kim.delete(FILES + "kim/a").is(204);
+    }
+
+    @Test
+    void the_running_uploads_of_all_addresses_share_the_quota_of_a_space_and_do_not_block_its_owner() {
+        DeletedDataJob job = jobOfFullDrive(new Database(node.directory().runner()));
+        OwnerLimits limits = new OwnerLimits(null, null, null, job, () -> true);
+        long quota = 100 * MIB;
+        Consumer<Owner> upload =
+                client -> limits.reserveIn(Owner.ofSpace("inbox"), client, quota, () -> quota).add(quota);
+        upload.accept(Owner.ofAddress("192.0.2.1/32", false));
+
+        Throwable refusal = catchThrowable(() -> upload.accept(Owner.ofAddress("192.0.2.2/32", false)));
+
+        assertThat(refusal).hasMessageContaining("running uploads");
+        upload.accept(Owner.ofAccount(UUID.randomUUID()));
     }
 
     private static DeletedDataJob jobOfFullDrive(Database directory) {
