@@ -27,7 +27,7 @@ class RequestScopeTest {
         AtomicBoolean mayWait = new AtomicBoolean();
 
         new RequestScope().doFilter(null, null, (request, response) ->
-                RequestScope.onEnd(() -> mayWait.set(Client.HAS_NO_TIMEOUT.get())));
+                RequestScope.onEnd(() -> mayWait.set(Client.WAIT.get() == Client.Wait.UNLIMITED)));
 
         assertThat(mayWait).isTrue();
     }

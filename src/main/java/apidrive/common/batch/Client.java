@@ -12,8 +12,10 @@ import apidrive.common.problem.ProblemException;
 public interface Client {
     /** The client of the request that this thread serves; not set for jobs and authenticated peers. */
     ThreadLocal<Client> CURRENT = new ThreadLocal<>();
-    /** Whether this thread is in {@link #runWithoutTimeout}. */
-    ThreadLocal<Boolean> HAS_NO_TIMEOUT = ThreadLocal.withInitial(() -> false);
+    ThreadLocal<Wait> WAIT = ThreadLocal.withInitial(() -> Wait.LIMITED);
+
+    /** How long a thread waits for a connection to the directory. */
+    enum Wait { LIMITED, UNTIL_CANCELLED, UNLIMITED }
 
     static Optional<Client> current() {
         return Optional.ofNullable(CURRENT.get());
@@ -48,7 +50,7 @@ public interface Client {
      * long work that neither reads from the client nor writes to it.
      */
     static void requireNotCancelled() {
-        if (current().filter(Client::isCancelled).isPresent() && !HAS_NO_TIMEOUT.get()) {
+        if (current().filter(Client::isCancelled).isPresent() && WAIT.get() != Wait.UNLIMITED) {
             throw BUSY.because("the request was cancelled while others were waiting", Duration.ofSeconds(5));
         }
     }
@@ -64,20 +66,20 @@ public interface Client {
      * without a time limit, but within its client's share: the client could make it wait for a lock.
      */
     static void runWithoutTimeout(Runnable step) {
-        callWithoutTimeout(() -> {
+        callWith(Wait.UNLIMITED, () -> {
             step.run();
             return null;
         });
     }
 
-    /** Like {@link #runWithoutTimeout}, for a step with a result. */
-    static <T> T callWithoutTimeout(Supplier<T> step) {
-        boolean before = HAS_NO_TIMEOUT.get();
-        HAS_NO_TIMEOUT.set(true);
+    /** Runs a step that waits for its connections in this way. */
+    static <T> T callWith(Wait wait, Supplier<T> step) {
+        Wait before = WAIT.get();
+        WAIT.set(wait);
         try {
             return step.get();
         } finally {
-            HAS_NO_TIMEOUT.set(before);
+            WAIT.set(before);
         }
     }
 

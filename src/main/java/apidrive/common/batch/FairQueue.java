@@ -6,6 +6,7 @@ import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -243,13 +244,17 @@ public final class FairQueue {
         return System.nanoTime() - ticket.enteredAt > TOLERATED_WAIT.toNanos();
     }
 
+    /** Each cancelled ticket that does not end halves the weight of its address, so that others are tried too. */
     private Optional<Ticket> newestOfLargest(long keptPlaces) {
         List<Ticket> staying =
                 running.stream().filter(ticket -> !ticket.isEvicted && ticket.client.isPresent()).toList();
         Map<Share<Ticket>, Long> places =
                 staying.stream().collect(Collectors.groupingBy(ticket -> ticket.address, Collectors.counting()));
+        Map<Share<Ticket>, Long> weights = new HashMap<>(places);
+        running.stream().filter(ticket -> ticket.cancellations >= MAX_CANCELLATIONS)
+                .forEach(stuck -> weights.computeIfPresent(stuck.address, (address, weight) -> weight / 2));
         return staying.stream().filter(ticket -> places.get(ticket.address) > keptPlaces)
-                .max(Comparator.comparingLong((Ticket ticket) -> places.get(ticket.address))
+                .max(Comparator.comparingLong((Ticket ticket) -> weights.get(ticket.address))
                         .thenComparingLong(ticket -> ticket.enteredAt));
     }
 

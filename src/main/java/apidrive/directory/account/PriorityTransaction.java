@@ -75,9 +75,11 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
 
     /** Like {@link #call}, for work that locks no space, and so should wait for none. */
     <T> T callWithoutSpaces(Database.Work<T> work) {
+        // An ordinary account could otherwise keep all threads, with revocations that wait for its own slow change.
+        Client.Wait wait = ownSpace.isEmpty() ? Client.Wait.UNLIMITED : Client.Wait.UNTIL_CANCELLED;
         for (int attempt = 1; ; attempt++) {
             try {
-                return Client.callWithoutTimeout(() -> attempt(work));
+                return Client.callWith(wait, () -> attempt(work));
             } catch (SqlFailure e) {
                 if (attempt == ATTEMPTS || !e.is(SqlFailure.QUERY_CANCELED)) {
                     throw e;

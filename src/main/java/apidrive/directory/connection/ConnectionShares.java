@@ -29,7 +29,7 @@ public final class ConnectionShares {
 
     /**
      * Runs work in a share of the pool that is in use. A request fails with BUSY after {@link Client#maxWait}, but not
-     * within a minute, and if {@link Client#mustStop}; never in {@link Client#runWithoutTimeout}. A job fails after
+     * within a minute, and if {@link Client#mustStop}; unless {@link Client#WAIT} forbids it. A job fails after
      * five seconds, as it does if the pool is empty, and so does a cancelled request.
      *
      * @param isUp     if false, the wait ends: the work then waits for the directory, and requests must not do that
@@ -131,7 +131,11 @@ public final class ConnectionShares {
     private static boolean mustGiveUp(Optional<Client> client, long startNanos) {
         long maxNanos = client.filter(known -> !known.isCancelled())
                 .map(known -> Math.max(MIN_WAIT.toNanos(), known.maxWait().toNanos())).orElse(SHORT_WAIT.toNanos());
-        return !Client.HAS_NO_TIMEOUT.get()
-                && (client.filter(Client::mustStop).isPresent() || System.nanoTime() - startNanos > maxNanos);
+        boolean isOverdue = System.nanoTime() - startNanos > maxNanos;
+        return switch (Client.WAIT.get()) {
+            case LIMITED -> isOverdue || client.filter(Client::mustStop).isPresent();
+            case UNTIL_CANCELLED -> isOverdue && client.filter(Client::isCancelled).isPresent();
+            case UNLIMITED -> false;
+        };
     }
 }

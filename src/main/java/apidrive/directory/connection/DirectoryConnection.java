@@ -177,7 +177,7 @@ public final class DirectoryConnection implements AutoCloseable {
     /** While the directory is up, the pool is only busy, and a step without a timeout goes on waiting. */
     private boolean mayRetry(long deadline) {
         return source.failover() == Failover.POSSIBLE && System.nanoTime() - deadline < 0
-                || Client.HAS_NO_TIMEOUT.get() && isUp() && !timer.isShutdown();
+                || Client.WAIT.get() != Client.Wait.LIMITED && isUp() && !timer.isShutdown();
     }
 
     private Optional<Server> synchronousServer(Passed passed) {
