@@ -122,11 +122,11 @@ class AccountPagesIT {
     void the_first_administrator_creates_an_account_and_manages_people() {
         open("/admin/#" + linkToken(node));
         browser.click("Create your account");
-        browser.type("quota", Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
         browser.type("name", "ada", Keys.ENTER);
         browser.type("password", PASSWORD, Keys.ENTER);
         browser.awaitText("My files");
         assertThat(browser.driver.getCurrentUrl()).doesNotContain("apidrive_");
+        TestAccounts.administrator(node).ok("PUT", "/api/admin/policy", "DefaultQuota", null);  // for the other tests
 
         open("/admin/#people");
         browser.click("Invite a person");
