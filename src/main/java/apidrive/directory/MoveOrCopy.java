@@ -71,9 +71,8 @@ public final class MoveOrCopy {
     public static void recordArrival(Change change, FilePath path, Found parent, List<Long> before)
             throws SQLException {
         if (path.isFolder()) {
-            List<Long> added = parent.entries().stream().filter(entry -> !before.contains(entry)).toList();
-            int rows = WidenedShares.record(change.connection(), parent.space(), added, change.caller().actor());
-            change.rows().add(rows);
+            change.rows().add(WidenedShares.record(change.connection(), parent.space(), parent.entries(), before,
+                    change.caller().actor()));
         }
     }
 

@@ -29,7 +29,7 @@ public final class ConnectionShares {
 
     /**
      * Runs work in a share of the pool that is in use. A request fails with BUSY after {@link Client#maxWait}, but not
-     * within a minute, and if {@link Client#mustStop}; unless {@link Client#WAIT} forbids it. A job fails after
+     * within a minute, and if {@link Client#mustStop}, unless {@link Client#WAIT} forbids it. A job fails after
      * five seconds, as it does if the pool is empty, and so does a cancelled request.
      *
      * @param isUp     if false, the wait ends: the work then waits for the directory, and requests must not do that

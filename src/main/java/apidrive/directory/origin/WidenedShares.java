@@ -1,6 +1,5 @@
 package apidrive.directory.origin;
 
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,11 +18,15 @@ public final class WidenedShares {
     /** The condition that a row of {@code origin} counts towards the limits of its share. All members may widen it. */
     public static final String IS_COUNTED = "saved -> 'IsWidened' IS NULL";
 
-    /** A mere recipient gets no origin: by resetting itself, it could suspend the group's shares. */
+    /**
+     * The policy of a bucket may open only some paths, so a move within the bucket counts. A mere recipient gets no
+     * origin: by resetting itself, it could suspend the group's shares.
+     */
     private static final String OF_COLLEAGUES = """
             SELECT id FROM directory.share JOIN directory.space USING (space)
               JOIN directory.account AS team USING (account), directory.account AS me
-             WHERE space = ? AND entry = ANY (?) AND me.account = ? AND team.is_group AND creator IS NOT NULL
+             WHERE space = ? AND entry = ANY (?) AND (entry <> ALL (?) OR subject = 'bucket')
+               AND me.account = ? AND team.is_group AND creator IS NOT NULL
                AND (me.is_administrator OR team.account IN (
                     SELECT group_id FROM directory.membership WHERE member = me.account AND role <> 'viewer'))
                AND NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS own
@@ -45,22 +48,24 @@ public final class WidenedShares {
      * Records that a folder has arrived below other folders. Call it last: it may lock the mover's account. Throws
      * like {@link Origins#record}.
      *
-     * @param folders the entries that are above the folder now, and were not before
+     * @param above  the entries that are above the folder now
+     * @param before those that were above it before
      * @return the number of new rows
      */
-    public static int record(Connection connection, int space, List<Long> folders, Audit.Actor mover)
+    public static int record(Connection connection, int space, List<Long> above, List<Long> before, Audit.Actor mover)
             throws SQLException {
-        if (folders.isEmpty() || mover.account().isEmpty()) {
+        if (mover.account().isEmpty()) {
             return 0;
         }
         UUID account = mover.account().get();
-        Array entries = Sql.array(connection, "bigint", folders, entry -> entry);
-        if (Sql.first(connection, OF_COLLEAGUES, row -> true, space, entries, account).isEmpty()) {
+        Object[] values = {space, Sql.array(connection, "bigint", above, entry -> entry),
+                Sql.array(connection, "bigint", before, entry -> entry), account};
+        if (Sql.first(connection, OF_COLLEAGUES, row -> true, values).isEmpty()) {
             return 0;
         }
         Sql.run(connection, LIMIT_WAIT);
         Origins.lockAccount(connection, mover);
-        List<UUID> shares = Sql.rows(connection, LOCK, row -> row.getObject(1, UUID.class), space, entries, account);
+        List<UUID> shares = Sql.rows(connection, LOCK, row -> row.getObject(1, UUID.class), values);
         Origins.addToShares(connection, space, shares, mover);
         Sql.run(connection, MARK, Sql.array(connection, "uuid", shares, id -> id), account);
         return shares.size();
