@@ -130,8 +130,8 @@ public final class FairQueue {
     }
 
     /**
-     * Asks for a place that is needed only briefly. Addresses take turns, but one of them can have all places. The
-     * caller must release the ticket.
+     * Asks for a place that is needed only briefly. Addresses take turns, but one of them can have all places up
+     * to the limit for each address. The caller must release the ticket.
      */
     public Ticket enter(String address) {
         return enter(new Ticket(Optional.empty(), false), address, "");
@@ -202,7 +202,7 @@ public final class FairQueue {
         long staysFree = maxRunning - running.size() - 1;
         long forAddress = running.size() > ticket.address.places() ? maxPerAddress / 2 : maxPerAddress;
         long forCredential = forAddress * CREDENTIAL_FACTOR / ADDRESS_FACTOR;
-        return staysFree >= 0 && (!ticket.hasShare
+        return staysFree >= 0 && ticket.address.mayGrow(maxPerAddress) && (!ticket.hasShare
                 || ticket.address.mayGrow(Math.min(forAddress, ADDRESS_FACTOR * staysFree))
                 && ticket.credential.mayGrow(Math.min(forCredential, CREDENTIAL_FACTOR * staysFree)));
     }

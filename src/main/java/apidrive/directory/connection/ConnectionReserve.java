@@ -71,7 +71,8 @@ final class ConnectionReserve {
     private final FairQueue permits;
 
     ConnectionReserve(int connections) {
-        this.permits = new FairQueue(connections - Math.round(connections / 4f), FairQueue.UNLIMITED);
+        int all = connections - Math.round(connections / 4f);
+        this.permits = new FairQueue(all, all - 1, FairQueue.UNLIMITED);  // no address gets the last one
     }
 
     /** {@code hasTimeLimit} says whether work without the permit is also rolled back if it is slow. */

@@ -124,6 +124,21 @@ class BusyPoolTest {
     }
 
     @Test
+    void the_waits_of_one_address_leave_a_permit_to_the_slow_change_of_another() {
+        lockOnOtherNode(1, end);
+        Stream.of("b", "b", "b").forEach(address -> increment(address, 1, true));
+        awaitWaiters(1);
+        Database changes = directory.database().forWorkload(Workload.LONG);
+
+        CompletableFuture<Integer> slow = CompletableFuture.supplyAsync(() -> client.serve(() ->
+                changes.inTransaction(connection ->
+                        TimeLimit.extend(connection, MAX_WAIT, same -> Sql.run(same, "SELECT pg_sleep(2)")))),
+                threads);
+
+        assertThat(slow).succeedsWithin(MAX_WAIT);
+    }
+
+    @Test
     void a_job_with_a_further_limit_does_not_wait_for_a_lock_on_the_last_connection() {
         lockOnOtherNode(1, end);
         Stream.of("b", "c").forEach(address -> increment(address, 1, true));
