@@ -121,38 +121,49 @@ public final class Transactions {
     }
 
     private <T> T run(Change change, FilePath path, Change.Work<T> work) throws SQLException {
-        String owner = change.caller().owner().id();
         try {
-            return TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> work.on(change));
-        } catch (SQLException e) {
-            countIfTimeout(owner, path, e);
-            throw e;
+            return countingWrites(List.of(change), path, connection ->
+                    TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change)));
         } finally {
-            writeBudget.add(owner, change.rows().writtenBytes());
             if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
-                writeBudget.addLockTime(owner, Duration.between(change.now(), clock.instant()));
+                writeBudget.addLockTime(change.caller().owner().id(), Duration.between(change.now(), clock.instant()));
             }
         }
     }
 
-    /** The change of a single file is slow only if the database is busy. */
-    private void countIfTimeout(String owner, FilePath path, SQLException failure) {
-        if (path.isFolder() && QUERY_CANCELED.equals(failure.getSQLState())) {
-            writeBudget.addTimeout(owner);
+    /** Runs the work of one transaction, and counts its rows against the write budget, also if it fails. */
+    private <T> T countingWrites(List<Change> changes, FilePath path, Database.Work<T> work) throws SQLException {
+        String owner = changes.get(0).caller().owner().id();
+        try {
+            return work.on(changes.get(0).connection());
+        } catch (SQLException e) {
+            if (path.isFolder() && QUERY_CANCELED.equals(e.getSQLState())) {  // a file times out only under load
+                writeBudget.addTimeout(owner);
+            }
+            throw e;
+        } finally {
+            writeBudget.add(owner, changes.stream().mapToLong(change -> change.rows().writtenBytes()).sum());
+        }
+    }
+
+    /** Runs checks that follow the work, and counts a refusal against the write budget. */
+    private void countingRefusal(Change change, Database.Step checks) throws SQLException {
+        try {
+            checks.on(change.connection());
+        } catch (ProblemException e) {
+            writeBudget.addRefusal(change.caller().owner().id(), change.rows().bytes());
+            throw e;
         }
     }
 
     private void check(RowLimit.Charges charges, Change change, FilePath path, Action action) throws SQLException {
-        try {
+        countingRefusal(change, connection -> {
             change.require(action);
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
             }
             charge(charges, change, path, action);
-        } catch (ProblemException e) {
-            writeBudget.addRefusal(change.caller().owner().id(), change.rows().bytes());
-            throw e;
-        }
+        });
     }
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
@@ -162,24 +173,16 @@ public final class Transactions {
             return null;
         });
         ownerCheck.beforeTransferTo(to.space());
-        String owner = caller.owner().id();
         inTransaction((connection, charges) -> {
-            writeBudget.requireShortWait(owner);
+            writeBudget.requireShortWait(caller.owner().id());
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
             Change target = begin(connection, true, to, caller, time);
-            try {
-                TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
-                    work.on(source, target);
-                    return Sql.run(same, RUN_DEFERRED_TRIGGERS);
-                });
-            } catch (SQLException e) {
-                countIfTimeout(owner, from, e);
-                throw e;
-            } finally {
-                writeBudget.add(owner, source.rows().writtenBytes() + target.rows().writtenBytes());
-            }
+            countingWrites(List.of(source, target), from, open -> TimeLimit.extend(open, TRANSFER_STATEMENT, same -> {
+                work.on(source, target);
+                return Sql.run(same, RUN_DEFERRED_TRIGGERS);
+            }));
             checkTransfer(charges, source, from, target, to);
             return null;
         });
@@ -187,16 +190,13 @@ public final class Transactions {
 
     private void checkTransfer(RowLimit.Charges charges, Change source, FilePath from, Change target, FilePath to)
             throws SQLException {
-        try {
+        countingRefusal(target, connection -> {
             charge(charges, target, to, Action.MOVE);
             if (target.growth().stored() > 0) {
-                Quota.requireReserve(target.connection(), to.space());
+                Quota.requireReserve(connection, to.space());
             }
             charge(charges, source, from, Action.TRASH);
-        } catch (ProblemException e) {
-            writeBudget.addRefusal(target.caller().owner().id(), target.rows().bytes());
-            throw e;
-        }
+        });
     }
 
     private <T> T inTransaction(RowLimit.Work<T> work) {
