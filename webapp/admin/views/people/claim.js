@@ -20,7 +20,6 @@ export async function claimQuestion(isForAdministrator) {
     return NO_QUESTION;
   }
   const [stored, { TotalBytes }] = await Promise.all([api.get('strangers'), api.get('storage')]);
-  const closed = { PublicAccess: policy.IsOpenNetwork ? 'read' : 'none', OlderProtocols: [] };
   return {
     fields: [
       el('fieldset', {}, el('legend', {}, 'Who may store files without signing in?'),
@@ -31,12 +30,18 @@ export async function claimQuestion(isForAdministrator) {
         policy.DefaultQuota ?? suggestedQuota(TotalBytes),
         `Without a limit, one account can fill all ${bytes(TotalBytes)}. You can change each limit under People.`),
     ],
-    policy: (values) => changes(policy, {
-      ...values.strangers && (values.strangers === 'nobody' ? closed : { PublicAccess: 'write' }),
-      ...isForAdministrator && { DefaultQuota: quotaOf(values) },
-    }),
+    policy: (values) => changes(policy, chosenPolicy(policy, values, isForAdministrator)),
     finish: async (values) => 'deleteStored' in values && api.remove('strangers'),
   };
+}
+
+/** The form has no answer about strangers if a setting decides that. */
+function chosenPolicy({ IsOpenNetwork }, values, hasQuotaField) {
+  const quota = hasQuotaField ? { DefaultQuota: quotaOf(values) } : {};
+  if (values.strangers === 'nobody') {
+    return { ...quota, PublicAccess: IsOpenNetwork ? 'read' : 'none', OlderProtocols: [] };
+  }
+  return values.strangers ? { ...quota, PublicAccess: 'write' } : quota;
 }
 
 /** About a tenth: with its history and its deleted files, an account can take several times its quota. */
