@@ -47,6 +47,9 @@ public final class Audit {
               LEFT JOIN directory.account USING (account)
              WHERE account IS NOT DISTINCT FROM ?::uuid AND is_disabled IS NOT TRUE
                AND (NOT ? OR administers AND is_administrator IS NOT FALSE)""";
+    private static final String RECENT_SIGN_IN = """
+            SELECT FROM directory.audit WHERE actor = ? AND at > now() - interval '90 days'
+               AND client = ?::cidr AND action IN ('sign-in', 'set-password') AND outcome = ? LIMIT 1""";
     private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
     private static final String INSERT = """
             INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
@@ -147,6 +150,11 @@ public final class Audit {
     public static void add(Connection connection, Actor actor, String action, String subject, String outcome)
             throws SQLException {
         add(connection, actor, action, subject, outcome, null);
+    }
+
+    /** Whether an account has signed in, or set its password, from this address in the last 90 days. */
+    static boolean hasSignedIn(Database database, String account, String client) {
+        return database.first(RECENT_SIGN_IN, row -> true, account, client, DONE).isPresent();
     }
 
     /** Deletes a batch of the rows that are older than a year, by the clock of the database. */

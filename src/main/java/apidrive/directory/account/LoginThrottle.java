@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import apidrive.common.batch.Bulkhead;
@@ -66,16 +67,27 @@ public final class LoginThrottle {
      * @param target what the password protects, such as {@code account ada}
      */
     public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
+        return attempt(target, client, () -> false, check);
+    }
+
+    /**
+     * Like {@link #attempt(String, String, Supplier)}, but counts the failures of the target's known addresses apart
+     * from all others. So strangers with many addresses cannot lock the owner out of the usual places.
+     */
+    <T> Optional<T> attempt(String target, String client, BooleanSupplier isKnownAddress,
+            Supplier<Optional<T>> check) {
         Counter both = new Counter(client + " " + target, PER_ADDRESS_AND_TARGET);
-        Counter ofTarget = new Counter(target, PER_TARGET);
-        List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), ofTarget);
+        Counter ofAddress = new Counter(client, PER_ADDRESS);
         return runSerially(client, () -> {
-            counters.forEach(counter -> requireBelowLimit(counter, TOO_MANY));
+            requireBelowLimit(both, TOO_MANY);
+            requireBelowLimit(ofAddress, TOO_MANY);
+            Counter ofTarget = new Counter(isKnownAddress.getAsBoolean() ? "known to " + target : target, PER_TARGET);
+            requireBelowLimit(ofTarget, TOO_MANY);
             Optional<T> result = check.get();
             if (result.isPresent()) {
                 database.update(RESET, both.key(), ofTarget.key(), clock.instant().minus(LOCKOUT));
             } else {
-                counters.forEach(this::add);
+                List.of(both, ofAddress, ofTarget).forEach(this::add);
             }
             return result;
         });

@@ -4,6 +4,7 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
@@ -33,7 +34,8 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
         Accounts accounts = new Accounts(database);
         Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
-        return throttle.attempt("account " + name, client, () -> {
+        BooleanSupplier isKnownAddress = () -> account.isPresent() && Audit.hasSignedIn(database, name, client);
+        return throttle.attempt("account " + name, client, isKnownAddress, () -> {
             Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
                     ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
             if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {
