@@ -2,6 +2,8 @@ package apidrive.app.database;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ public final class ConnectionPools implements AutoCloseable {
     private final DataSource runner;
     private final DataSource heartbeat;
     private final Supplier<DataSource> owner;
+    private final Set<DataSource> migrating = ConcurrentHashMap.newKeySet();
 
     private ConnectionPools(Optional<NodeConfig.Jdbc> address, DataSource runner, DataSource heartbeat,
             Supplier<DataSource> owner) {
@@ -91,15 +94,23 @@ public final class ConnectionPools implements AutoCloseable {
         try {
             return work.apply(source);
         } finally {
-            if (source instanceof HikariDataSource pool && pool.getPoolName().equals(OWNER_POOL)) {
-                pool.close();
-            }
+            closeUnlessOfContainer(source);
         }
     }
 
-    /** See {@link Migrations#migrate}. */
+    /**
+     * See {@link Migrations#migrate}. It has no timeout, so {@link #close} aborts it: after a failover, the old
+     * primary may never answer.
+     */
     int migrate(Schema schema) {
-        return asOwner(source -> Migrations.of(schema).migrate(source, heartbeat));
+        return asOwner(source -> {
+            migrating.add(source);
+            try {
+                return Migrations.of(schema).migrate(source, heartbeat);
+            } finally {
+                migrating.remove(source);
+            }
+        });
     }
 
     /** Waits up to two seconds until no connection is in use; returns whether that happened. */
@@ -111,6 +122,13 @@ public final class ConnectionPools implements AutoCloseable {
     @Override
     public void close() {
         pools().forEach(HikariDataSource::close);
+        migrating.forEach(ConnectionPools::closeUnlessOfContainer);
+    }
+
+    private static void closeUnlessOfContainer(DataSource owners) {
+        if (owners instanceof HikariDataSource pool && pool.getPoolName().equals(OWNER_POOL)) {
+            pool.close();
+        }
     }
 
     private Stream<HikariDataSource> pools() {
