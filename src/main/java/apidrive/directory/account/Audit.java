@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class Audit {
     /** The outcome of a successful action. */
     public static final String DONE = "done";
+    /** An action that always gets a row, because {@link #wasDeletedLately} depends on it. */
+    static final String DELETE_ACCOUNT = "delete-account";
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
@@ -50,6 +52,9 @@ public final class Audit {
     private static final String RECENT_SIGN_IN = """
             SELECT FROM directory.audit WHERE actor = ? AND at > now() - interval '90 days'
                AND client = ?::cidr AND action IN ('sign-in', 'set-password') AND outcome = ? LIMIT 1""";
+    private static final String RECENT_DELETION = """
+            SELECT FROM directory.audit
+             WHERE action = '%s' AND subject = ? AND at > now() - interval '30 days'""".formatted(DELETE_ACCOUNT);
     private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
     private static final String INSERT = """
             INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
@@ -157,6 +162,11 @@ public final class Audit {
         return database.first(RECENT_SIGN_IN, row -> true, account, client, DONE).isPresent();
     }
 
+    /** Whether an account with this name was deleted in the last 30 days. */
+    static boolean wasDeletedLately(Connection connection, String account) throws SQLException {
+        return Sql.first(connection, RECENT_DELETION, row -> true, account).isPresent();
+    }
+
     /** Deletes a batch of the rows that are older than a year, by the clock of the database. */
     static void deleteOld(Database database) {
         database.first(DELETE_OLD, row -> true);
@@ -164,10 +174,7 @@ public final class Audit {
 
     private static void add(Connection connection, Actor actor, String action, String subject, String outcome,
             URI server) throws SQLException {
-        boolean isSignIn = action.startsWith("sign-");
-        long left = Sql.first(connection, ROWS_LEFT, row -> row.getLong(1), MAX_PER_DAY, MIN_PER_ACTION, action,
-                actor.name(), outcome, isSignIn, isSignIn || actor.isAnonymous(), actor.account().orElse(null))
-                .orElseThrow();
+        long left = action.equals(DELETE_ACCOUNT) ? MAX_PER_DAY : rowsLeft(connection, actor, action, outcome);
         if (left <= 0) {
             LOG.info("action beyond the daily limit of the audit log {}", line(actor, action, subject, outcome));
             return;
@@ -175,6 +182,14 @@ public final class Audit {
         Sql.run(connection, INSERT, actor.name(), actor.client(), action,
                 truncate(subject) + (left == 1 ? LAST_OF_DAY : ""), truncate(outcome),
                 Objects.toString(server, null));
+    }
+
+    private static long rowsLeft(Connection connection, Actor actor, String action, String outcome)
+            throws SQLException {
+        boolean isSignIn = action.startsWith("sign-");
+        return Sql.first(connection, ROWS_LEFT, row -> row.getLong(1), MAX_PER_DAY, MIN_PER_ACTION, action,
+                actor.name(), outcome, isSignIn, isSignIn || actor.isAnonymous(), actor.account().orElse(null))
+                .orElseThrow();
     }
 
     private static String line(Actor actor, String action, String subject, String outcome) {

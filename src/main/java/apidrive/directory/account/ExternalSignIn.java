@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Instants;
@@ -23,9 +22,6 @@ public final class ExternalSignIn {
     private static final int MAX_NAME_LENGTH = 56;  // leaves room for a number
     private static final int MAX_DISPLAY_LENGTH = 64;
     private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
-    private static final String DELETED_LATELY = """
-            SELECT subject FROM directory.audit
-             WHERE action = 'delete-account' AND starts_with(subject, ?) AND at > now() - interval '30 days'""";
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
     private static final String IS_RESET_SINCE = "SELECT FROM directory.account WHERE account = ? AND reset_at > ?";
@@ -124,9 +120,9 @@ public final class ExternalSignIn {
      * intruder could otherwise replace the robbed account with one of their own, whose link no reset removes.
      */
     public static String freeName(Connection connection, String wanted) throws SQLException {
-        Set<String> deleted = Set.copyOf(Sql.rows(connection, DELETED_LATELY, row -> row.getString(1), wanted));
         String name = wanted;
-        for (int number = 2; deleted.contains(name) || !isFree(connection, name); number++) {
+        // In this order, so that a deletion between the two queries is seen.
+        for (int number = 2; !isFree(connection, name) || Audit.wasDeletedLately(connection, name); number++) {
             name = wanted + number;
         }
         return name;

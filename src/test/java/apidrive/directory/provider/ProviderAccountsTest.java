@@ -123,6 +123,19 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void a_flood_of_the_audit_log_does_not_free_a_deleted_name() {
+        Audit.Actor thief = Audit.Actor.of(
+                accounts.create(Accounts.Draft.person("ada", Optional.empty(), Optional.empty()), root), "192.0.2.1");
+        database.execute("""
+                INSERT INTO directory.audit (actor, action, subject, outcome)
+                SELECT 'ada', 'delete-account', 'group', 'done' FROM generate_series(1, 200)""");
+
+        accounts.delete("ada", thief);
+
+        assertThat(admit("1", "ada@thief.example").name()).isEqualTo("ada2");
+    }
+
+    @Test
     void a_deleted_account_comes_back_only_through_an_administrator() {
         admit("1", "ada", "sales");
         accounts.delete("ada", root);
