@@ -1,5 +1,6 @@
 package apidrive.directory;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.sql.SqlFailure.LOCK_NOT_AVAILABLE;
 import static apidrive.common.sql.SqlFailure.QUERY_CANCELED;
 
@@ -14,9 +15,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import apidrive.common.batch.Client;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
+import apidrive.common.sql.Outage;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
@@ -173,8 +177,18 @@ public final class Transactions {
             return null;
         });
         ownerCheck.beforeTransferTo(to.space());
+        try {
+            transferCancellably(from, to, caller, work);
+        } catch (SqlFailure e) {
+            throw e.is(QUERY_CANCELED) ? BUSY.because("nothing was moved, because the move took too long or held up "
+                    + "a change of an account; try again, or move fewer files at a time", Outage.RETRY, e) : e;
+        }
+    }
+
+    private void transferCancellably(FilePath from, FilePath to, Caller caller, Transfer work) {
         inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
+            CancellableWork.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
@@ -183,6 +197,7 @@ public final class Transactions {
                 work.on(source, target);
                 return Sql.run(same, RUN_DEFERRED_TRIGGERS);
             }));
+            CancellableWork.end(connection);
             checkTransfer(charges, source, from, target, to);
             return null;
         });

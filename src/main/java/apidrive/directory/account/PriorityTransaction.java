@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import apidrive.common.batch.Client;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>PostgreSQL has no deadlock priority, and a client can choose the loser by timing its requests. So a second thread
  * finds a deadlock before PostgreSQL does, and cancels the other statement. That statement waits for a lock, so it is
  * never a commit. One order for all locks was rejected as the only defence: each cascading deletion has its own.
+ * The same thread cancels a slow move between spaces, which is {@link CancellableWork}.
  *
  * @param ownSpace that of the ordinary account that acts. Empty for an administrator, whose transactions run one at a
  *                 time, and have priority over those of other accounts
@@ -35,6 +37,8 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final Duration FIRST_TRY = Duration.ofSeconds(4);
+    /** Longer than the first try, so that a member's reset usually spares the moves of colleagues. */
+    private static final Duration MAX_WAIT_FOR_MOVE = FIRST_TRY.plusSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
     private static final int ATTEMPTS = 10;  // an opponent must win each of them
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
@@ -114,7 +118,7 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
             int backend =
                     Sql.first(connection, BEGIN, row -> row.getInt(1), ownSpace.isEmpty(), LOCK_CLASS).orElseThrow();
             CountDownLatch ended = new CountDownLatch(1);
-            Threads.start("deadlock-check", () -> winDeadlocks(backend, ended));
+            Threads.start("deadlock-check", () -> cancelOpponents(backend, ended));
             try {
                 T result = work.on(connection);
                 Sql.run(connection, DATE_RESETS);
@@ -132,10 +136,14 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
         });
     }
 
-    private void winDeadlocks(int backend, CountDownLatch ended) {
+    private void cancelOpponents(int backend, CountDownLatch ended) {
+        long start = System.nanoTime();
         while (!Uninterruptibles.awaitUninterruptibly(ended, CHECK_INTERVAL)) {
             try {
                 database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, LOCK_CLASS);
+                if (System.nanoTime() - start > MAX_WAIT_FOR_MOVE.toNanos()) {
+                    CancellableWork.cancelBlockers(database, backend);
+                }
             } catch (SqlFailure | ProblemException e) {
                 LOG.debug("the check for deadlocks failed, so PostgreSQL may choose the loser", e);
             }

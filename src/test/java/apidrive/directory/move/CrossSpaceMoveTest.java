@@ -1,5 +1,6 @@
 package apidrive.directory.move;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
@@ -23,6 +24,7 @@ import apidrive.common.batch.FixedClient;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
 import apidrive.directory.RowsOnly;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;
@@ -67,6 +69,24 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         assertThat(sizes(ada, "ada/f/a")).containsExactly(500L);
         assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
+    }
+
+    @Test
+    void a_slow_move_gives_way_when_an_account_of_its_spaces_is_locked() {
+        put(ada, "ada/a", 1);
+        CompletableFuture<Void> hasLocks = new CompletableFuture<>();
+        CompletableFuture<Void> slow = CompletableFuture.runAsync(() ->
+                directory.transfer(path("ada/a"), path("bob/a"), ADMINISTRATOR, (source, target) -> {
+                    new CrossSpaceMove(path("ada/a"), path("bob/a"), NONE, false).run(source, target);
+                    hasLocks.complete(null);
+                    Sql.run(source.connection(), "SELECT pg_sleep(40)");
+                }), task -> Threads.start("mover", task));
+        CompletableFuture.anyOf(hasLocks, slow).join();
+
+        new Accounts(runner).distrust("ada", true, ADMIN);
+
+        assertThatThrownBy(slow::join).cause().matches(BUSY::matches).hasMessageContaining("nothing was moved");
+        assertThat(sizes(ADMINISTRATOR, "ada/a")).containsExactly(1L);
     }
 
     @Test
