@@ -2,6 +2,7 @@
 
 import http.client
 import json
+import os
 import pathlib
 import shutil
 import subprocess
@@ -114,6 +115,14 @@ class Cluster:
     def await_ready(self, machine):
         wait_for(f"the start of {machine.name}", lambda: self.unready(machine), START_SECONDS, poll_seconds=0.5)
 
+    def await_started(self):
+        """Waits until each node answers. One with a new disk has as much to do as at its first start."""
+
+        def silent():
+            return [machine.name for machine in self.running() if not self.call(machine, "GET", "/health/live")[0]]
+
+        wait_for("the start of these nodes", silent, START_SECONDS, poll_seconds=0.5)
+
     def unhealed(self):
         """Says what is still wrong. If nothing is, remembers the parts of the machines, and the past failovers."""
         parts, running = set(), self.running()
@@ -153,13 +162,16 @@ class Cluster:
         self.may_lack_copies = False
 
     def describe(self):
-        """Adds what the nodes say now to the events, and their threads to their logs."""
+        """Adds what the nodes say now to the events, and their threads to their logs. Prints an excerpt of each."""
         for machine in self.machines:
             for path in ("/health/ready", "/api/admin/directory", "/api/admin/network/repair", "/api/drive/servers"):
                 self.note(f"{machine.name} {path}: {self.call(machine, 'GET', path, seconds=3)}")
             machine.dump_threads()
             machine.save_postgresql_log()
         time.sleep(1)  # a JVM writes them in the background
+        for machine in self.machines:
+            print(f"from {machine.log}:", *machine.log_excerpt(), sep="\n      ")
+        print(f"load average: {os.getloadavg()[0]:.0f}")
 
     def remove(self):
         self.is_removed = True

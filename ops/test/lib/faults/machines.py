@@ -3,6 +3,7 @@
 import contextlib
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -22,6 +23,7 @@ JAVA = [
 # Without the optimizing compiler, AES-GCM is so slow that a clone would take 15 seconds.
 JAVA += ["-Djdk.tls.client.cipherSuites=TLS_CHACHA20_POLY1305_SHA256"]
 DISK_SIZE = "2g"
+EXCERPT_LINES = 6
 PARTS = ["JVM", "PostgreSQL", "machine"]  # "PostgreSQL" is the directory's server
 # Files of the directory's server that can be overwritten with noise.
 DAMAGES = {"control file": "global/pg_control", "WAL": "pg_wal/0*", "tables": "base/*/[0-9]*"}
@@ -131,6 +133,16 @@ class Machine:
 
     def dump_threads(self):
         self.send("JVM", signal.SIGQUIT)
+
+    def log_excerpt(self):
+        """Returns the last messages and, from a thread dump, where a start is stuck. A CI server keeps no logs."""
+        text = self.log.read_text(errors="replace") if self.log.exists() else ""
+        messages = re.findall(r"^\d{4}-\d\d-\d\dT(.{,170})", text, re.M)
+        stacks = dict(re.findall(r'^"(main|apidrive-start)" ((?:.+\n)+)', text.split("Full thread dump")[-1], re.M))
+        stack = stacks.get("apidrive-start") or stacks.get("main", "")
+        lines = [] if "JettyServer.join" in stack else stack.splitlines()
+        own_frames = [line for line in lines[EXCERPT_LINES:] if "apidrive." in line]
+        return messages[-EXCERPT_LINES:] + lines[:EXCERPT_LINES] + own_frames
 
     def save_postgresql_log(self):
         with contextlib.suppress(FileNotFoundError):

@@ -121,6 +121,7 @@ class Round:
 
     def heal(self):
         self.repair()
+        self.cluster.await_started()
         self.cluster.await_healed()
         for outage in self.outages:
             outage[2] = min(outage[2], time.time())
