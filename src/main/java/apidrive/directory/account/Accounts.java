@@ -184,12 +184,16 @@ public final class Accounts {
     }
 
     /**
-     * Changes an account. Disabling it ends its sessions, and its shares with addresses and with everybody. A former
-     * administrator loses the shares that they created in the spaces of others. Both suspend what the account has set
-     * up and no longer manages, such as stores and tokens, but not the shares of groups. Throws NOT_FOUND and
-     * MALFORMED.
+     * Changes an account. Disabling it ends its sessions, resumable uploads, and shares with addresses and with
+     * everybody. A former administrator loses the shares that they created in the spaces of others. Both suspend what
+     * the account has set up and no longer manages, such as stores and tokens, but not the shares of groups. Throws
+     * NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
+        if (update.isAdministrator().isEmpty() && update.isDisabled().isEmpty()) {  // a new name stops no other work
+            database.run(connection -> update(connection, lock(connection, name), update, actor));
+            return;
+        }
         new PriorityTransaction(database, actor)
                 .run(connection -> update(connection, lockForRevocation(connection, name), update, actor));
     }
@@ -263,6 +267,7 @@ public final class Accounts {
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id(), Optional.empty());
             Shares.deleteAnonymous(connection, account.id());
+            Revocation.endUploads(connection, account.id());
         }
     }
 
@@ -317,7 +322,7 @@ public final class Accounts {
     /** Deletes a locked account or group that no longer has a space. Throws KEY_CONFLICT like {@link #delete}. */
     static void deleteWithoutSpace(Connection connection, Account account, Audit.Actor actor) throws SQLException {
         AccountKeys.requireDeletable(connection, account);
-        Audit.recordSuccess(connection, actor, "delete-account", account.name());
+        Audit.recordSuccess(connection, actor, Audit.DELETE_ACCOUNT, account.name());
         Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
         Suspension.ofLostRights(connection, account.id(), actor);  // being disabled, it has lost all spaces
         Shares.deleteAllOf(connection, account.id());

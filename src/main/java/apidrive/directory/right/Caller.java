@@ -42,6 +42,9 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     private static final String ACCOUNT_AND_GROUPS =
             "SELECT unnest(subjects) FROM directory.account_subjects(?, ?::uuid, ?::uuid, ?)";
+    private static final String DISABLED_LINK = """
+            SELECT FROM directory.share JOIN directory.account ON account = creator
+             WHERE subject = ANY (?) AND secret IS NOT NULL AND is_disabled""";
 
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
@@ -149,13 +152,22 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     /** Returns the {@link #subjectList} without the limit, given the {@link #accountAndGroups} without it. */
     public List<String> subjectList(Connection connection, List<String> own) throws SQLException {
-        if (own.isEmpty() && isSignedIn() && (account.isPresent() || !actor().hasAccess(connection))) {
+        if (own.isEmpty() && hasAccessEnded(connection)) {
             return List.of();
         }
         List<String> subjects = new ArrayList<>(otherSubjects);
         secret.ifPresent(subjects::add);
         subjects.addAll(own);
         return subjects;
+    }
+
+    /** For a caller that has no subject of an account now. */
+    private boolean hasAccessEnded(Connection connection) throws SQLException {
+        if (isSignedIn()) {
+            return account.isPresent() || !actor().hasAccess(connection);
+        }
+        return isLink() && Sql.first(connection, DISABLED_LINK, row -> true,
+                connection.createArrayOf("text", otherSubjects.toArray())).isPresent();
     }
 
     /** Whether the caller is an administrator whose access has not ended, given its {@link #subjectList}. */

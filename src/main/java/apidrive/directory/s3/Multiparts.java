@@ -106,6 +106,8 @@ public final class Multiparts {
     /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */
     public long room(Multipart upload, Caller caller, int number) {
         return database.inSnapshot(connection -> {
+            requireGuestMayWrite(connection, upload, caller);
+            get(connection, upload.key(), upload.id(), caller);  // checks the rights of other callers
             long room = caller.isGuest() ? Spaces.quotaBound(connection, upload.key().space())
                     : Spaces.roomFor(connection, PathState.find(connection, upload.key().path(), caller));
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
@@ -116,14 +118,20 @@ public final class Multiparts {
     public Multipart.Part putPart(Multipart upload, Caller caller, int number, VersionDraft bytes,
             Map<String, String> checksum) {
         return directory.change(Action.UPLOAD, upload.key().path(), caller, change -> {
-            if (caller.isGuest()) {  // it was admitted before it sent the bytes
-                PathLookup.Found found = PathLookup.find(change.connection(), upload.key().path(), caller);
-                Bucket.require(change.connection(), found, found.rightToWrite());
-            }
+            requireGuestMayWrite(change.connection(), upload, caller);
             Multipart.Part part = Multipart.Part.of(number, bytes, checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
             return part;
         });
+    }
+
+    /** A guest was admitted before it sent the bytes, and the bucket may have been closed since. */
+    private static void requireGuestMayWrite(Connection connection, Multipart upload, Caller caller)
+            throws SQLException {
+        if (caller.isGuest()) {
+            PathLookup.Found found = PathLookup.find(connection, upload.key().path(), caller);
+            Bucket.require(connection, found, found.rightToWrite());
+        }
     }
 
     /**

@@ -14,6 +14,7 @@ import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.HashingStream;
+import apidrive.common.wire.PeriodicCheckStream;
 import apidrive.directory.FilePath;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
@@ -61,7 +62,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         admitPin(destination.space());
         HashingStream body = HashingStream.of(upload.bytes());
-        InputStream bytes = new QuotaStream(body, room);
+        InputStream bytes = new PeriodicCheckStream(new QuotaStream(body, room), services.directory()::now,
+                new UploadCheck(destination, services.isDirectoryUp()));
         if (FilePath.isPublic(destination.space())) {
             try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
                 return services.writer().write(reserved.count(bytes), upload.condition(), upload.label(), writeConcern,

@@ -50,6 +50,8 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an intruder has begun or signed in any protocol must not work after a reset. */
 class ResetProtocolsTest {
@@ -116,6 +118,64 @@ class ResetProtocolsTest {
                 assertThat(finish(download.getValue())).as(download.getKey()).isLessThan(LARGE);
             }
             assertThat(finish(honest)).isGreaterThan(LARGE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reset", "disable"})
+    void running_uploads_end_and_those_of_other_people_go_on(String way) throws IOException {
+        String name = "uploads-" + way;
+        try (TestS3 s3 = TestS3.on(node, name)) {
+            String box = name + "/box/";
+            s3.person().put(FILES + box + "a", "old").is(201);
+            String token = "Authorization: Bearer " + credential(s3.person(), "token") + "\r\n";
+            String link = createLink(s3.person(), box, "Rights", List.of("add"));
+            String tus = s3.person().with("Tus-Resumable", "1.0.0", "Upload-Length", "" + LARGE)
+                    .post("/api/drive/upload").header("Location");
+            Socket resumable = beginUpload("PATCH", tus,
+                    "Tus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: application/offset+octet-stream\r\n");
+            Map<String, Socket> stolen = Map.of("native", beginUpload(FILES + box + "b", token),
+                    "WebDAV", beginUpload("/dav/" + box + "c", token), "link", beginUpload(link + "/d", ""),
+                    "S3", beginUpload(presign(s3, "PUT", "/box/e"), ""),
+                    "S3 part", beginUpload(presign(s3, "PUT", "/box/f?partNumber=1&uploadId=" + s3.client()
+                            .createMultipartUpload(request -> request.bucket("box").key("f")).uploadId()), ""));
+            Socket honest = beginUpload(FILES + "mallory/" + name,
+                    "Authorization: Bearer " + credential(mallory, "token") + "\r\n");
+
+            if (way.equals("reset")) {
+                reset(name);
+            } else {
+                admin.ok("PUT", "/api/admin/accounts/" + name, "IsDisabled", true);
+            }
+            node.advanceClock(Duration.ofSeconds(11));
+
+            for (Map.Entry<String, Socket> upload : stolen.entrySet()) {
+                assertThat(statusAfter(upload.getValue(), 1)).as(upload.getKey()).containsPattern(" 40[134]");
+            }
+            assertThat(statusAfter(resumable, 1)).endsWith(" 423");
+            assertThat(statusAfter(honest, LARGE)).endsWith(" 201");
+        }
+    }
+
+    private static Socket beginUpload(String path, String headers) throws IOException {
+        return beginUpload("PUT", path, headers);
+    }
+
+    /** Returns when the node waits for a body of {@link #LARGE} bytes. */
+    private static Socket beginUpload(String method, String path, String headers) throws IOException {
+        Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort());
+        socket.setSoTimeout(20_000);
+        socket.getOutputStream().write((method + " " + path + " HTTP/1.1\r\nHost: " + node.uri("").getAuthority()
+                + "\r\n" + headers + "Expect: 100-continue\r\nContent-Length: " + LARGE + "\r\n\r\n").getBytes(UTF_8));
+        String goOn = "HTTP/1.1 100 Continue\r\n\r\n";
+        assertThat(new String(socket.getInputStream().readNBytes(goOn.length()), UTF_8)).isEqualTo(goOn);
+        return socket;
+    }
+
+    private static String statusAfter(Socket upload, int sentBytes) throws IOException {
+        try (upload) {
+            upload.getOutputStream().write(new byte[sentBytes]);
+            return new String(upload.getInputStream().readNBytes("HTTP/1.1 200".length()), UTF_8);
         }
     }
 
