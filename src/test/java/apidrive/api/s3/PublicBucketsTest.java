@@ -353,6 +353,27 @@ class PublicBucketsTest {
     }
 
     @Test
+    void a_reset_suspends_the_bucket_of_a_colleague_in_which_a_folder_was_moved_to_an_open_path() {
+        try (TestS3 robbed = TestS3.on(node, "robbed-mover")) {
+            createGroup("movers", "publisher", "robbed-mover");
+            bucket = "of-movers";
+            try (S3Client colleague = s3.limitedClient("Space", "movers")) {
+                colleague.createBucket(create -> create.bucket(bucket));
+                put(colleague, "wages/list", "secret");
+                colleague.putBucketPolicy(put -> put.bucket(bucket).policy("""
+                        {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
+                         "Action": "s3:GetObject", "Resource": "arn:aws:s3:::of-movers/www/*"}]}"""));
+            }
+            robbed.person().post("/api/drive/files/movers/of-movers/wages/?move=of-movers/www/wages/").is(200);
+            anonymous.get("/s3/of-movers/www/wages/list").is(200);
+
+            reset("robbed-mover");
+
+            anonymous.get("/s3/of-movers/www/wages/list").is(403);
+        }
+    }
+
+    @Test
     void a_reset_suspends_the_buckets_whose_policy_or_acl_a_stolen_key_has_unblocked() {
         try (TestS3 robbed = TestS3.on(node, "robbed-blocker")) {
             createGroup("blockers", "publisher", "robbed-blocker");
