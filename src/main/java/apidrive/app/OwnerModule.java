@@ -75,5 +75,6 @@ final class OwnerModule {
     void start(JobRunner jobs) {
         jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
         jobs.start(deleted);
+        jobs.start(limits.uploadChecks());
     }
 }

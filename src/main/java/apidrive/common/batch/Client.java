@@ -28,8 +28,8 @@ public interface Client {
     }
 
     /**
-     * Runs work outside the shares of this thread's client. It is for short work that the client must not delay by
-     * using up its own share of the connections, such as work under a lock of the whole node.
+     * Runs work outside the shares of this thread's client. It is for work under a lock of the whole node, which a
+     * client could otherwise hold for minutes by using up its own share of the connections.
      */
     static <T> T callOutsideShares(Supplier<T> work) {
         return callAs(null, work);

@@ -14,7 +14,6 @@ import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.HashingStream;
-import apidrive.common.wire.PeriodicCheckStream;
 import apidrive.directory.FilePath;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
@@ -29,6 +28,7 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
 import apidrive.object.owner.Reservation;
+import apidrive.object.owner.UploadCheckJob;
 import apidrive.object.read.InlineBytes;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
@@ -56,14 +56,20 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
     <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
+        try (UploadCheckJob.Watch watch = services.owners().uploadChecks().watch(destination.room()::getAsLong)) {
+            // A caller that may only add files would fail the check once its own file exists.
+            return receive(destination.beforeCommit(watch::close), upload, mayBeInline);
+        }
+    }
+
+    private <T> T receive(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
         boolean isChecked = isCheckedEarly(destination.space(), upload.length());
         long room = isChecked ? destination.room().getAsLong() : Long.MAX_VALUE;
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         admitPin(destination.space());
         HashingStream body = HashingStream.of(upload.bytes());
-        InputStream bytes = new PeriodicCheckStream(new QuotaStream(body, room), services.directory()::now,
-                new UploadCheck(destination, services.isDirectoryUp()));
+        InputStream bytes = new QuotaStream(body, room);
         if (FilePath.isPublic(destination.space())) {
             try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
                 return services.writer().write(reserved.count(bytes), upload.condition(), upload.label(), writeConcern,

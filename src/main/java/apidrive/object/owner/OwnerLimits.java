@@ -39,6 +39,7 @@ public final class OwnerLimits {
     private final LeaseOwners leases;
     private final DeletedDataJob deleted;
     private final Balances balances;
+    private final UploadCheckJob uploadChecks;
     private final Meter meter = new Meter();
     private final AtomicBoolean wasAsked = new AtomicBoolean();
     private final Object counting = new Object();
@@ -49,6 +50,11 @@ public final class OwnerLimits {
         this.leases = leases;
         this.deleted = deleted;
         this.balances = new Balances(usage, isDirectoryUp);
+        this.uploadChecks = new UploadCheckJob(isDirectoryUp);
+    }
+
+    public UploadCheckJob uploadChecks() {
+        return uploadChecks;
     }
 
     /**

@@ -24,7 +24,6 @@ import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.MultiHasher;
-import apidrive.common.wire.PeriodicCheckStream;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.PrivateUpload;
@@ -82,7 +81,7 @@ public final class UploadAppend {
     /** After a failure, the chunks since the last save keep the pin, so they go on counting against the owner. */
     Upload run(InputStream in, Optional<Checksum> checksum, ProgressSaver saver) throws IOException {
         try {
-            return append(new PeriodicCheckStream(in, clock, () -> table.requireCurrent(claim)), checksum, saver);
+            return append(in, checksum, saver);
         } finally {
             if (uploader.sent() > savedChunks) {
                 long bytes = (uploader.sent() - savedChunks) * Chunk.MAX_BYTES;

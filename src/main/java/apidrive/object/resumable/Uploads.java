@@ -40,6 +40,7 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.Uploader;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.Reservation;
+import apidrive.object.owner.UploadCheckJob;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -170,7 +171,8 @@ public final class Uploads {
                 }
                 ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
                         claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
-                try (Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
+                UploadCheckJob.Watch watch = limits.uploadChecks().watch(() -> table.requireCurrent(claim));
+                try (watch; Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
                     return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
                             clock, this::expiry, contentKey(secret, before))
                             .run(reserved.count(in), checksum, writer.saver());

@@ -147,12 +147,11 @@ class ResetProtocolsTest {
             } else {
                 admin.ok("PUT", "/api/admin/accounts/" + name, "IsDisabled", true);
             }
-            node.advanceClock(Duration.ofSeconds(11));
 
             for (Map.Entry<String, Socket> upload : stolen.entrySet()) {
-                assertThat(statusAfter(upload.getValue(), 1)).as(upload.getKey()).containsPattern(" 40[134]");
+                assertThat(statusAfter(upload.getValue(), 0)).as(upload.getKey()).containsPattern(" 40[134]");
             }
-            assertThat(statusAfter(resumable, 1)).endsWith(" 423");
+            assertThat(statusAfter(resumable, 0)).endsWith(" 423");
             assertThat(statusAfter(honest, LARGE)).endsWith(" 201");
         }
     }
@@ -164,7 +163,7 @@ class ResetProtocolsTest {
     /** Returns when the node waits for a body of {@link #LARGE} bytes. */
     private static Socket beginUpload(String method, String path, String headers) throws IOException {
         Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(60_000);
         socket.getOutputStream().write((method + " " + path + " HTTP/1.1\r\nHost: " + node.uri("").getAuthority()
                 + "\r\n" + headers + "Expect: 100-continue\r\nContent-Length: " + LARGE + "\r\n\r\n").getBytes(UTF_8));
         String goOn = "HTTP/1.1 100 Continue\r\n\r\n";

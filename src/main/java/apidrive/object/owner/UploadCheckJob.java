@@ -1,0 +1,102 @@
+package apidrive.object.owner;
+
+import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+import apidrive.common.batch.Client;
+import apidrive.common.job.Job;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends long uploads whose caller has lost the right to write, as by a reset. Their commit would fail anyway, but a
+ * slow client could keep its slots, and its part of the quota, for days. Thread-safe.
+ *
+ * <p>Rejected: a check between reads, because a client can send bytes that are not part of the file.
+ */
+public final class UploadCheckJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadCheckJob.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    /** HTTP statuses. Other obstacles, such as a WebDAV lock or a full quota, may be gone when the upload ends. */
+    private static final Set<Integer> ACCESS_DENIED = Set.of(401, 403, 404);
+
+    /** One running upload. Its request is not cancelled after {@link #close}, which may be called twice. */
+    public final class Watch implements AutoCloseable {
+        private final Optional<Client> client = Client.current();
+        private final long startNanos = System.nanoTime();
+        private final Runnable check;
+
+        private Watch(Runnable check) {
+            this.check = check;
+        }
+
+        @Override
+        public synchronized void close() {
+            running.remove(this);
+        }
+
+        private synchronized void cancel(ProblemException reason) {
+            if (running.remove(this)) {
+                client.ifPresent(request -> request.cancel(reason));
+            }
+        }
+    }
+
+    private final Set<Watch> running = ConcurrentHashMap.newKeySet();
+    private final BooleanSupplier isDirectoryUp;
+
+    UploadCheckJob(BooleanSupplier isDirectoryUp) {
+        this.isDirectoryUp = isDirectoryUp;
+    }
+
+    /**
+     * Runs {@code check} on another thread every five seconds. Cancels this thread's request if that denies access, or
+     * throws UPLOAD_LOCKED.
+     */
+    public Watch watch(Runnable check) {
+        Watch watch = new Watch(check);
+        running.add(watch);
+        return watch;
+    }
+
+    @Override
+    public String name() {
+        return "upload-check";
+    }
+
+    @Override
+    public String description() {
+        return "Ends running uploads whose sender may no longer write";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        for (Watch watch : List.copyOf(running)) {
+            if (System.nanoTime() - watch.startNanos > INTERVAL.toNanos() && isDirectoryUp.getAsBoolean()) {
+                check(watch);
+            }
+        }
+        return INTERVAL;
+    }
+
+    private static void check(Watch watch) {
+        try {
+            watch.check.run();
+        } catch (ProblemException e) {
+            if (ACCESS_DENIED.contains(e.problem().status()) || UPLOAD_LOCKED.matches(e)) {
+                watch.cancel(e);
+            }
+        } catch (SqlFailure e) {
+            LOG.debug("an upload goes on, because the directory failed", e);
+        }
+    }
+}
