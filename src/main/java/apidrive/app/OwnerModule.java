@@ -19,6 +19,7 @@ import apidrive.directory.owner.StrangersRemoval;
 import apidrive.directory.policy.Policies;
 import apidrive.http.limit.ClientLimits;
 import apidrive.object.owner.DeletedDataJob;
+import apidrive.object.owner.OverQuotaJob;
 import apidrive.object.owner.OwnerCountJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.OwnerUsage;
@@ -32,6 +33,7 @@ final class OwnerModule {
     private final OwnerUsage usage;
     private final StrangersShare share;
     private final DeletedDataJob deleted;
+    private final OverQuotaJob overQuota;
     private final OwnerLimits limits;
     private volatile long capacity;
 
@@ -48,7 +50,8 @@ final class OwnerModule {
                 () -> policies.current().isClaimed(), clients::isLifted, () -> capacity);
         BooleanSupplier isDirectoryUp = context.directory().connection()::isUp;
         this.deleted = new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network);
-        this.limits = new OwnerLimits(share, leases, usage, deleted, isDirectoryUp);
+        this.overQuota = new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, network);
+        this.limits = new OwnerLimits(share, leases, usage, deleted, overQuota, isDirectoryUp);
     }
 
     OwnerLimits limits() {
@@ -75,6 +78,7 @@ final class OwnerModule {
     void start(JobRunner jobs) {
         jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
         jobs.start(deleted);
+        jobs.start(overQuota);
         jobs.start(limits.uploadChecks());
     }
 }

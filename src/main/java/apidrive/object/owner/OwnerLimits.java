@@ -38,6 +38,7 @@ public final class OwnerLimits {
     private final StrangersShare share;
     private final LeaseOwners leases;
     private final DeletedDataJob deleted;
+    private final OverQuotaJob overQuota;
     private final Balances balances;
     private final UploadCheckJob uploadChecks;
     private final Meter meter = new Meter();
@@ -45,10 +46,11 @@ public final class OwnerLimits {
     private final Object counting = new Object();
 
     public OwnerLimits(StrangersShare share, LeaseOwners leases, OwnerUsage usage, DeletedDataJob deleted,
-            BooleanSupplier isDirectoryUp) {
+            OverQuotaJob overQuota, BooleanSupplier isDirectoryUp) {
         this.share = share;
         this.leases = leases;
         this.deleted = deleted;
+        this.overQuota = overQuota;
         this.balances = new Balances(usage, isDirectoryUp);
         this.uploadChecks = new UploadCheckJob(isDirectoryUp);
     }
@@ -87,6 +89,7 @@ public final class OwnerLimits {
     }
 
     private Reservation reserveTogether(String group, Owner space, Owner client, long room, Supplier<Long> quota) {
+        overQuota.requireAllowed(space);  // also for an empty upload, which gets a chunk
         Owner both = Owner.of(space.id() + "/" + group);
         boolean hasQuota = room != Long.MAX_VALUE;
         return new Reservation(Optional.of(new Reservation.Counter() {
@@ -94,14 +97,17 @@ public final class OwnerLimits {
             public void add(long bytes) {
                 deleted.requireAllowed(client);
                 deleted.requireAllowed(space);
+                overQuota.requireAllowed(space);
                 if (hasQuota && !tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
                     throw QUOTA_EXCEEDED.because("the running uploads together do not fit into the quota; delete "
                             + "files, or ask an administrator for more space");
                 }
+                overQuota.addRunning(space, bytes);
             }
 
             @Override
             public void subtract(long bytes) {
+                overQuota.addRunning(space, -bytes);
                 if (hasQuota) {
                     meter.end(both, bytes, false);
                 }
@@ -130,12 +136,14 @@ public final class OwnerLimits {
         if (isExempt(owner)) {
             return new Reservation(Optional.empty());
         }
+        overQuota.requireAllowed(owner);
         balances.read(owner);
         require(refusal(owner, cost(owner, length), meter::leased));
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
                 deleted.requireAllowed(owner);  // again: a client can have many uploads admitted before it sends
+                overQuota.requireAllowed(owner);
                 begin(owner, bytes, this::refresh);
             }
 

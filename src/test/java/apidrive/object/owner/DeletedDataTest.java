@@ -367,7 +367,7 @@ class DeletedDataTest {
     @Test
     void the_running_uploads_of_all_addresses_share_the_quota_of_a_space_and_do_not_block_its_owner() {
         DeletedDataJob job = jobOfFullDrive(new Database(node.directory().runner()));
-        OwnerLimits limits = new OwnerLimits(null, null, null, job, () -> true);
+        OwnerLimits limits = new OwnerLimits(null, null, null, job, new OverQuotaJob(null, null, null), () -> true);
         long quota = 100 * MIB;
         Consumer<Owner> upload =
                 client -> limits.reserveIn(Owner.ofSpace("inbox"), client, quota, () -> quota).add(quota);

@@ -1,0 +1,79 @@
+package apidrive.object.owner;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.Optional;
+
+import apidrive.cluster.status.Capacity;
+import apidrive.common.owner.Owner;
+import apidrive.directory.RowsOnly;
+import apidrive.directory.Spaces;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class OverQuotaJobTest extends RowsOnly {
+    private static final long MB = 1_000_000;
+    private static final long QUOTA = 100 * MB;
+    private static final String REFUSAL = "short of room";
+
+    private Capacity capacity;
+    private final OverQuotaJob job = new OverQuotaJob(runner, () -> true, () -> capacity);
+    private final OwnerLimits limits = new OwnerLimits(
+            new StrangersShare(Optional.of(10), () -> true, any -> false, () -> 1_000 * MB), null,
+            new OwnerUsage(runner), new DeletedDataJob(runner, () -> true, null, () -> capacity), job, () -> true);
+
+    @BeforeEach
+    void setQuotas() {
+        new Spaces(runner).setQuota("ada", Optional.of(QUOTA), ADMIN);
+        new Spaces(runner).setQuota("bob", Optional.of(QUOTA), ADMIN);
+    }
+
+    @Test
+    void history_may_exceed_the_quota_only_by_what_is_free() {
+        put(ada, "ada/a", 90 * MB, 80 * MB);
+        put(bob, "bob/a", 90 * MB);
+        leaveFree(71 * MB);
+        upload("ada", 1).close();
+
+        leaveFree(69 * MB);
+
+        assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+        assertThatThrownBy(() -> limits.reserve(Owner.ofAccount(ada.account().orElseThrow()), 1))
+                .hasMessageContaining(REFUSAL);
+        upload("bob", 1).close();
+    }
+
+    @Test
+    void running_uploads_count_until_they_end() {
+        put(ada, "ada/a", 90 * MB);
+        try (Reservation running = upload("ada", 80 * MB)) {
+            leaveFree(50 * MB);
+
+            assertThatThrownBy(() -> running.add(1)).hasMessageContaining(REFUSAL);
+        }
+        leaveFree(50 * MB);
+        upload("ada", 1).close();
+    }
+
+    @Test
+    void the_rows_of_tiny_files_count() {
+        put(ada, "ada/a", 1);
+        database.update("UPDATE directory.row_usage SET counted = ?", 90 * MB);
+
+        leaveFree(200 * MB);
+
+        assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+    }
+
+    private void leaveFree(long bytes) {
+        capacity = new Capacity(1_000 * MB, bytes);
+        job.step(Instant.now());
+    }
+
+    private Reservation upload(String space, long bytes) {
+        Reservation reserved = limits.reserveIn(Owner.ofSpace(space), Owner.OPERATOR, QUOTA, () -> QUOTA);
+        reserved.add(bytes);
+        return reserved;
+    }
+}
