@@ -5,11 +5,14 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 
+import apidrive.common.batch.Client;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
@@ -32,6 +35,8 @@ public final class Links {
     private static final String RELEASE = "UPDATE directory.share SET sent = sent - ?::numeric WHERE id = ?";
     private static final String COUNT =
             "UPDATE directory.share SET downloads = downloads + 1 WHERE id = ? AND " + HAS_DOWNLOADS;
+    /** A request waits with its place for downloads, and the link's owner can keep the row locked for minutes. */
+    private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofSeconds(1));
     private static final int MAX_SENDER = 64;  // characters, as in a display name
 
     /** A valid link, and its secret. */
@@ -84,21 +89,29 @@ public final class Links {
      */
     public void reserve(Open open, long bytes, long size) {
         String part = part(bytes, size);
-        if (database.update(RESERVE, part, open.share().id(), part) == 0) {
+        if (update(RESERVE, part, open.share().id(), part) == 0) {
             throw ended();
         }
     }
 
     /** Undoes {@link #reserve} for the bytes that were not sent. */
     public void release(Open open, long bytes, long size) {
-        database.update(RELEASE, part(bytes, size), open.share().id());
+        update(RELEASE, part(bytes, size), open.share().id());
     }
 
     /** Counts a download. Throws LINK_NOT_FOUND if the limit has been reached, or the link has been deleted. */
     public void countDownload(Open open) {
-        if (database.update(COUNT, open.share().id()) == 0) {
+        if (update(COUNT, open.share().id()) == 0) {
             throw ended();
         }
+    }
+
+    /** Throws {@link apidrive.common.sql.SqlFailure} if the link stays locked, also when a request cleans up. */
+    private int update(String sql, Object... values) {
+        return Client.callWith(Client.Wait.LIMITED, () -> database.inTransaction(connection -> {
+            Sql.run(connection, LIMIT_WAIT);
+            return Sql.run(connection, sql, values);
+        }));
     }
 
     /** Removes line breaks and invisible characters, such as those that reverse the text around the name. */
