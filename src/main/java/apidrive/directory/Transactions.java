@@ -188,7 +188,7 @@ public final class Transactions {
     private void transferCancellably(FilePath from, FilePath to, Caller caller, Transfer work) {
         inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
-            CancellableWork.begin(connection);
+            CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);

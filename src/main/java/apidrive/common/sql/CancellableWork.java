@@ -7,33 +7,40 @@ import java.sql.SQLException;
  * Work that can hold its locks for minutes, and that a more urgent transaction on any node may therefore cancel. It is
  * marked by its {@code application_name}. Unlike a lock, that can end before the commit, which must not be cancelled.
  */
-public final class CancellableWork {
-    private static final String NAME = "apidrive-cancellable";
+public enum CancellableWork {
+    /** A change of many rows, such as a move between spaces. */
+    CHANGE("apidrive-long-change"),
+    /** The work by which an ordinary account takes access away. */
+    REVOCATION("apidrive-revocation");
+
     private static final String CANCEL = """
             WITH RECURSIVE blocker (pid) AS (
                 SELECT unnest(pg_blocking_pids(?)) UNION SELECT unnest(pg_blocking_pids(pid)) FROM blocker)
             SELECT pg_cancel_backend(pid) FROM blocker JOIN pg_stat_activity USING (pid) WHERE application_name = ?""";
 
-    private CancellableWork() {
+    private final String applicationName;
+
+    CancellableWork(String applicationName) {
+        this.applicationName = applicationName;
     }
 
     /** From now on, each statement of the transaction may fail with {@link SqlFailure#QUERY_CANCELED}. */
-    public static void begin(Connection connection) throws SQLException {
-        Sql.run(connection, "SET LOCAL application_name = '" + NAME + "'");
+    public void begin(Connection connection) throws SQLException {
+        Sql.run(connection, "SET LOCAL application_name = '" + applicationName + "'");
     }
 
-    /** Call it a few statements before the commit, because a cancellation may be on its way. */
+    /** Another statement must follow before the commit, because a cancellation may be on its way. */
     public static void end(Connection connection) throws SQLException {
         Sql.run(connection, "SET LOCAL application_name TO DEFAULT");
     }
 
     /**
-     * Cancels the work that blocks a session, also through others. Call it repeatedly: it misses work that is
-     * between two statements.
+     * Cancels the work of this kind that blocks a session, also through others. Call it repeatedly: it misses work
+     * that is between two statements.
      *
      * @param backend the process id of the blocked session
      */
-    public static void cancelBlockers(Database database, int backend) {
-        database.rows(CANCEL, row -> true, backend, NAME);
+    public void cancelBlockers(Database database, int backend) {
+        database.rows(CANCEL, row -> true, backend, applicationName);
     }
 }

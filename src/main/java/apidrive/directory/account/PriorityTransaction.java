@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>PostgreSQL has no deadlock priority, and a client can choose the loser by timing its requests. So a second thread
  * finds a deadlock before PostgreSQL does, and cancels the other statement. That statement waits for a lock, so it is
  * never a commit. One order for all locks was rejected as the only defence: each cascading deletion has its own.
- * The same thread cancels a slow move between spaces, which is {@link CancellableWork}.
+ * The same thread cancels {@link CancellableWork} that is still in the way after five seconds.
  *
  * @param ownSpace that of the ordinary account that acts. Empty for an administrator, whose transactions run one at a
  *                 time, and have priority over those of other accounts
@@ -38,7 +38,7 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final Duration FIRST_TRY = Duration.ofSeconds(4);
     /** Longer than the first try, so that a member's reset usually spares the moves of colleagues. */
-    private static final Duration MAX_WAIT_FOR_MOVE = FIRST_TRY.plusSeconds(1);
+    private static final Duration PATIENCE = FIRST_TRY.plusSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
     private static final int ATTEMPTS = 10;  // an opponent must win each of them
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
@@ -120,7 +120,11 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
             CountDownLatch ended = new CountDownLatch(1);
             Threads.start("deadlock-check", () -> cancelOpponents(backend, ended));
             try {
+                if (ownSpace.isPresent()) {
+                    CancellableWork.REVOCATION.begin(connection);
+                }
                 T result = work.on(connection);
+                CancellableWork.end(connection);
                 Sql.run(connection, DATE_RESETS);
                 return result;
             } finally {
@@ -136,13 +140,20 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
         });
     }
 
+    private void cancelSlowWork(int backend) {
+        CancellableWork.CHANGE.cancelBlockers(database, backend);
+        if (ownSpace.isEmpty()) {
+            CancellableWork.REVOCATION.cancelBlockers(database, backend);  // it runs again afterwards
+        }
+    }
+
     private void cancelOpponents(int backend, CountDownLatch ended) {
         long start = System.nanoTime();
         while (!Uninterruptibles.awaitUninterruptibly(ended, CHECK_INTERVAL)) {
             try {
                 database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, LOCK_CLASS);
-                if (System.nanoTime() - start > MAX_WAIT_FOR_MOVE.toNanos()) {
-                    CancellableWork.cancelBlockers(database, backend);
+                if (System.nanoTime() - start > PATIENCE.toNanos()) {
+                    cancelSlowWork(backend);
                 }
             } catch (SqlFailure | ProblemException e) {
                 LOG.debug("the check for deadlocks failed, so PostgreSQL may choose the loser", e);

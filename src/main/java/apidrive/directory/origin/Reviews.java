@@ -14,6 +14,7 @@ import java.util.UUID;
 
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
+import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.AccountKeys;
@@ -95,6 +96,7 @@ public final class Reviews {
         String owner = Owner.ofAccount(keeper).id();
         writeBudget.await(owner);
         database.run(connection -> {
+            CancellableWork.CHANGE.begin(connection);
             List<Effects.Row> rows = lock(connection, numbers, actor);
             List<UUID> groups = Sql.rows(connection, GROUPS, row -> row.getObject(1, UUID.class),
                     array(connection, rows));
@@ -109,6 +111,7 @@ public final class Reviews {
                 shares.replaceSecrets(connection, Sql.rows(connection, SHARES, row -> row.getObject(1, UUID.class),
                         array(connection, rows)), keeper);
             }
+            CancellableWork.end(connection);
             audit(connection, actor, keepsSecrets ? "keep-with-same-links" : "keep", rows);
         });
     }
@@ -136,15 +139,23 @@ public final class Reviews {
                     .filter(row -> row.kind().isSuspendable() && !working.contains(row.number())).toList();
             Effects.REMOVE.apply(connection, suspended);
             Sql.run(connection, DELETE, array(connection, suspended));
+            CancellableWork.end(connection);
             audit(connection, actor, "remove", suspended);
             return rows;
         };
         List<Effects.Row> chosen = actor.isAdministrator()  // removing a provider ends the access of others
-                ? PriorityTransaction.ofAdministrator(database).call(removal) : database.inTransaction(removal);
+                ? PriorityTransaction.ofAdministrator(database).call(removal) : removeCancellably(removal);
         chosen.stream().filter(row -> !row.kind().isSuspendable())
                 .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
                         .filter(item -> numbers.isPresent() || item.isSuspended())
                         .ifPresent(item -> undo(item, actor)));
+    }
+
+    private List<Effects.Row> removeCancellably(Database.Work<List<Effects.Row>> removal) {
+        return database.inTransaction(connection -> {
+            CancellableWork.CHANGE.begin(connection);
+            return removal.on(connection);
+        });
     }
 
     /** Ends the access that came through the suspended providers. Returns the numbers of the others, which stay. */

@@ -16,6 +16,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -873,6 +874,49 @@ class ResetTest {
         reset("resaver");
 
         assertThat(database.number("SELECT count(email) FROM directory.account WHERE name = 'resaved'")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keep", "remove", "reset"})
+    void disabling_an_account_cancels_its_slow_work_on_shares(String work) throws SQLException {
+        String name = "slow-" + work;
+        TestClient first = invite(admin, name);
+        first.write(FILES + name + "/file", "text");
+        createLink(first, name + "/file");
+        TestClient owner = work.equals("reset") ? first : reset(name);
+
+        try (Connection slow = database.owner().getConnection()) {
+            slow.setAutoCommit(false);
+            Sql.run(slow, "SELECT FROM directory.right WHERE subject LIKE 'link %' FOR UPDATE");
+            CompletableFuture<Integer> status = database.startWaiting(1, () -> work.equals("reset")
+                    ? owner.json("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW,
+                            "EndsEverythingElse", true).status()
+                    : owner.json("POST", REVIEW + "/" + work, "IsAll", true).status());
+
+            assertTimeoutPreemptively(Duration.ofSeconds(40),
+                    () -> admin.ok("PUT", "/api/admin/accounts/" + name, "IsDisabled", true));
+
+            assertThat(status.join()).isIn(401, 503);
+        }
+    }
+
+    @Test
+    void a_download_does_not_wait_for_the_locked_row_of_its_link() throws SQLException {
+        TestClient owner = invite(admin, "locked-link");
+        owner.write(FILES + "locked-link/file", "text");
+        String plain = createLink(owner, "locked-link/file");
+        String limited = createLink(owner, "locked-link/file", "MaxDownloads", 1);
+
+        try (Connection slow = database.owner().getConnection()) {
+            slow.setAutoCommit(false);
+            Sql.run(slow, "SELECT FROM directory.share FOR UPDATE");
+
+            assertTimeoutPreemptively(Duration.ofSeconds(40), () -> {
+                stranger.get(plain).is(200);
+                stranger.get(limited).is(503);
+            });
+        }
+        stranger.get(limited).is(200);
     }
 
     @Test
