@@ -44,6 +44,8 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
 
     private static final String BEGIN = "SELECT pg_backend_pid(), CASE WHEN ? THEN pg_advisory_xact_lock(?, 0) END";
+    /** Also on a connection that is reserved for short work: only one administrator's transaction gets this far. */
+    private static final String WAIT_FOR_LOCKS = "SET LOCAL lock_timeout = 0";
     /** A reset counts from its end, because an intruder can delay it, and begin a sign-in or a rewind meanwhile. */
     private static final String DATE_RESETS =
             "UPDATE directory.account SET reset_at = GREATEST(reset_at, clock_timestamp()) WHERE reset_at = now()";
@@ -122,6 +124,8 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
             try {
                 if (ownSpace.isPresent()) {
                     CancellableWork.REVOCATION.begin(connection);
+                } else {
+                    Sql.run(connection, WAIT_FOR_LOCKS);
                 }
                 T result = work.on(connection);
                 CancellableWork.end(connection);
