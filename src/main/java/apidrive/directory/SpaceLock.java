@@ -3,7 +3,9 @@ package apidrive.directory;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
@@ -25,6 +27,11 @@ final class SpaceLock {
     private static final String SHARED_SOON = "set_config('lock_timeout', '100ms', true), " + SHARED
             + ", set_config('lock_timeout', before, true) FROM current_setting('lock_timeout') AS before";
     private static final String SHORT_WAITS = TimeLimit.lockWaitsAtMost(Duration.ofMillis(250));
+    /** Shorter than deadlock_timeout, because two moves may ask for their locks in opposite orders. */
+    private static final String LIMIT_SECOND_WAIT = "SELECT before, "
+            + TimeLimit.lockWaitsAtMost(Duration.ofMillis(700)) + " FROM current_setting('lock_timeout') AS before";
+    private static final String SET_LOCK_TIMEOUT = "SELECT set_config('lock_timeout', ?, true)";
+    private static final int MAX_SWAPS = 10;
 
     /** Statements on arrays would otherwise be planned anew for each length. */
     private static final String FOR_SEVERAL = "set_config('plan_cache_mode', 'force_generic_plan', true), "
@@ -59,10 +66,28 @@ final class SpaceLock {
         Sql.rows(connection, SELECT + FOR_SEVERAL, row -> row, key(space), timeout());
     }
 
-    /** Acquires the exclusive locks of two spaces like those of an action. The order of names avoids deadlocks. */
+    /**
+     * Acquires the exclusive locks of two spaces like those of an action. If the second stays taken, releases the
+     * first and begins with the second, so that a busy space does not stop the other. Fails with the state
+     * LOCK_NOT_AVAILABLE if both are busy again and again.
+     */
     static void acquireBoth(Connection connection, String one, String other, String address) throws SQLException {
-        for (String space : Stream.of(one, other).sorted().toList()) {
-            acquireInTurn(connection, space, address, EXCLUSIVE);
+        List<String> spaces = Stream.of(one, other).sorted().toList();
+        Savepoint start = connection.setSavepoint();
+        for (int attempt = 0; ; attempt++) {
+            acquireInTurn(connection, spaces.get(attempt % 2), address, EXCLUSIVE);
+            String usualTimeout = Sql.first(connection, LIMIT_SECOND_WAIT, row -> row.getString(1)).orElseThrow();
+            try {
+                acquireInTurn(connection, spaces.get(1 - attempt % 2), address, EXCLUSIVE);
+                Sql.run(connection, SET_LOCK_TIMEOUT, usualTimeout);
+                connection.releaseSavepoint(start);
+                return;
+            } catch (SQLException e) {
+                if (attempt == MAX_SWAPS || !SqlFailure.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                    throw e;
+                }
+                connection.rollback(start);
+            }
         }
     }
 

@@ -220,15 +220,20 @@ public final class Transactions {
     }
 
     /**
-     * Without this, a stranger to one space could learn of its limits, or hold its lock while waiting for the lock of
-     * the other. The work checks the rights again under the locks.
+     * Without this, a stranger to one space could learn of its limits, and a mere reader could hold up its writers.
+     * The work checks the exact rights under the locks.
      */
     private static void requireAccess(Connection connection, FilePath from, FilePath to, Caller caller)
             throws SQLException {
-        PathLookup.require(connection, from, caller);
+        Found source = PathLookup.require(connection, from, caller);
         Found target = PathLookup.find(connection, to, caller);
         if (!target.isVisible()) {
             target.require(Right.ADD);
+        }
+        for (Found side : List.of(source, target)) {
+            if (!side.rights().has(Right.ADD)) {
+                side.require(Right.CHANGE);
+            }
         }
     }
 

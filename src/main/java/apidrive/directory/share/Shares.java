@@ -356,11 +356,16 @@ public final class Shares {
         if (caller.account().isEmpty()) {
             return caller.isAdministrator();
         }
+        if (!caller.isAdministrator() && !isEditor(connection, owner, caller)) {
+            return false;  // a reader must not wait for its own account while it holds locks of this space
+        }
         boolean isAdministrator = Sql.first(connection, LOCK_CREATOR, row -> row.getBoolean(1), caller.account().get())
                 .orElse(false);
-        boolean actsAsAdministrator = isAdministrator && caller.isAdministrator();
-        return actsAsAdministrator
-                || caller.accountAndGroups(connection).contains(Subjects.withRole(GroupRole.EDITOR, owner));
+        return isAdministrator && caller.isAdministrator() || isEditor(connection, owner, caller);
+    }
+
+    private static boolean isEditor(Connection connection, String owner, Caller caller) throws SQLException {
+        return caller.accountAndGroups(connection).contains(Subjects.withRole(GroupRole.EDITOR, owner));
     }
 
     static String recipientAndRights(Share share) {

@@ -13,6 +13,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +26,7 @@ import apidrive.common.batch.FixedClient;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
 import apidrive.directory.RowsOnly;
+import apidrive.directory.Spaces;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
@@ -130,6 +133,37 @@ class CrossSpaceMoveTest extends RowsOnly {
             CrossSpaceMove move = new CrossSpaceMove(path("bob/a"), path("ada/a"), NONE, false);
             assertThatThrownBy(() -> move.run(directory, bob)).matches(FORBIDDEN::matches);
         });
+    }
+
+    @Test
+    void a_reader_of_either_side_is_refused_before_any_lock() {
+        put(ada, "ada/a", 1);
+        put(bob, "bob/a", 1);
+        share(ada, "ada/a", bob);
+
+        runner.run(connection -> {
+            Spaces.stopChanges(connection, "bob");
+            assertThatThrownBy(() -> move(bob, "bob/a", "ada/a")).matches(FORBIDDEN::matches);
+            assertThatThrownBy(() -> move(bob, "ada/a", "bob/b")).matches(FORBIDDEN::matches);
+        });
+    }
+
+    @Test
+    void a_move_that_waits_for_one_space_does_not_hold_the_other() throws SQLException {
+        put(bob, "bob/a", 1);
+        try (Connection slow = database.owner().getConnection()) {
+            slow.setAutoCommit(false);
+            Spaces.stopChanges(slow, "bob");
+            CompletableFuture<List<Long>> moved = database.startWaiting(1, () -> {
+                move(ADMINISTRATOR, "bob/a", "ada/a");
+                return sizes(ada, "ada/a");
+            });
+
+            put(ada, "ada/b", 1);
+
+            slow.rollback();
+            assertThat(moved.join()).containsExactly(1L);
+        }
     }
 
     @Test
