@@ -33,12 +33,14 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
         Rewinds rewinds, InlineUsageJob inline) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
+                () -> directory.requirePut(path, caller, Precondition.NONE),
                 draft -> directory.put(path, caller, condition, draft));
     }
 
     /** The destination of a file that is made from the object {@code root}. */
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition, ChunkId root) {
         return new Destination<>(path.space(), () -> staged.requirePut(path, caller, condition, root),
+                () -> directory.requirePut(path, caller, Precondition.NONE),
                 draft -> staged.put(path, caller, condition, draft, root));
     }
 

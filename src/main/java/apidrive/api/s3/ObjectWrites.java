@@ -128,6 +128,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         ObjectLock lock = LockHeaders.read(call.request());
         return call.drive().write(new Destination<>(key.space(),
                 () -> storage.keys().requirePut(key, call.caller(), lock, condition),
+                () -> storage.keys().requirePut(key, call.caller(), lock, Precondition.NONE),
                 draft -> storage.keys().put(key, call.caller(), draft.withLock(lock), attributes.get(), condition)),
                 upload);
     }

@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,7 +79,7 @@ public final class UploadCheckJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        for (Watch watch : List.copyOf(running)) {
+        for (Watch watch : running) {
             if (System.nanoTime() - watch.startNanos > INTERVAL.toNanos() && isDirectoryUp.getAsBoolean()) {
                 check(watch);
             }
