@@ -8,6 +8,7 @@ import java.math.MathContext;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.batch.Client;
 import apidrive.common.sql.Database;
@@ -89,25 +90,27 @@ public final class Links {
      */
     public void reserve(Open open, long bytes, long size) {
         String part = part(bytes, size);
-        if (update(RESERVE, part, open.share().id(), part) == 0) {
+        if (updateSoon(RESERVE, part, open.share().id(), part) == 0) {
             throw ended();
         }
     }
 
     /** Undoes {@link #reserve} for the bytes that were not sent. */
     public void release(Open open, long bytes, long size) {
-        update(RELEASE, part(bytes, size), open.share().id());
+        updateSoon(RELEASE, part(bytes, size), open.share().id());
     }
 
     /** Counts a download. Throws LINK_NOT_FOUND if the limit has been reached, or the link has been deleted. */
     public void countDownload(Open open) {
-        if (update(COUNT, open.share().id()) == 0) {
+        UUID id = open.share().id();
+        // With a limit, giving up would abort a download that has been charged already.
+        if ((open.isLimited() ? database.update(COUNT, id) : updateSoon(COUNT, id)) == 0) {
             throw ended();
         }
     }
 
     /** Throws {@link apidrive.common.sql.SqlFailure} if the link stays locked, also when a request cleans up. */
-    private int update(String sql, Object... values) {
+    private int updateSoon(String sql, Object... values) {
         return Client.callWith(Client.Wait.LIMITED, () -> database.inTransaction(connection -> {
             Sql.run(connection, LIMIT_WAIT);
             return Sql.run(connection, sql, values);
