@@ -66,8 +66,8 @@ public final class OverQuotaJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Capacity room = capacity.get();
         try {
+            Capacity room = capacity.get();
             if (room.free() >= room.total() / 2) {
                 refused = Set.of();
             } else if (isDirectoryUp.getAsBoolean()) {
@@ -89,8 +89,8 @@ public final class OverQuotaJob implements Job {
     void requireAllowed(Owner owner) {
         if (refused.contains(owner.id())) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and with earlier versions, trash and unfinished "
-                    + "uploads, this space takes more than its quota; empty the trash, or ask an administrator for "
-                    + "more space");
+                    + "uploads, this space takes more than its quota; delete some of these for good, or ask an "
+                    + "administrator for more space");
         }
     }
 
