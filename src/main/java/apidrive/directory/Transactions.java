@@ -18,9 +18,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
-import apidrive.common.sql.Outage;
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
@@ -177,16 +175,7 @@ public final class Transactions {
             return null;
         });
         ownerCheck.beforeTransferTo(to.space());
-        try {
-            transferCancellably(from, to, caller, work);
-        } catch (SqlFailure e) {
-            throw e.is(QUERY_CANCELED) ? BUSY.because("nothing was moved, because the move took too long or held up "
-                    + "a change of an account; try again, or move fewer files at a time", Outage.RETRY, e) : e;
-        }
-    }
-
-    private void transferCancellably(FilePath from, FilePath to, Caller caller, Transfer work) {
-        inTransaction((connection, charges) -> {
+        CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
             CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
@@ -200,7 +189,7 @@ public final class Transactions {
             CancellableWork.end(connection);
             checkTransfer(charges, source, from, target, to);
             return null;
-        });
+        }));
     }
 
     private void checkTransfer(RowLimit.Charges charges, Change source, FilePath from, Change target, FilePath to)

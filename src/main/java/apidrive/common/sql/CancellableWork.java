@@ -1,7 +1,10 @@
 package apidrive.common.sql;
 
+import static apidrive.common.problem.Problem.BUSY;
+
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Supplier;
 
 /**
  * Work that can hold its locks for minutes, and that a more urgent transaction on any node may therefore cancel. It is
@@ -32,6 +35,16 @@ public enum CancellableWork {
     /** Another statement must follow before the commit, because a cancellation may be on its way. */
     public static void end(Connection connection) throws SQLException {
         Sql.run(connection, "SET LOCAL application_name TO DEFAULT");
+    }
+
+    /** Runs a whole transaction. Throws BUSY if it was cancelled, or has timed out. */
+    public static <T> T explainCancellation(Supplier<T> transaction) {
+        try {
+            return transaction.get();
+        } catch (SqlFailure e) {
+            throw e.is(SqlFailure.QUERY_CANCELED) ? BUSY.because("nothing was changed, because this took too long or "
+                    + "held up a change of an account; try again, or choose fewer items", Outage.RETRY, e) : e;
+        }
     }
 
     /**

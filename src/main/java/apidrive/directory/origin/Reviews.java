@@ -95,8 +95,7 @@ public final class Reviews {
         UUID keeper = actor.account().orElseThrow();
         String owner = Owner.ofAccount(keeper).id();
         writeBudget.await(owner);
-        database.run(connection -> {
-            CancellableWork.CHANGE.begin(connection);
+        inCancellableTransaction(connection -> {
             List<Effects.Row> rows = lock(connection, numbers, actor);
             List<UUID> groups = Sql.rows(connection, GROUPS, row -> row.getObject(1, UUID.class),
                     array(connection, rows));
@@ -113,6 +112,7 @@ public final class Reviews {
             }
             CancellableWork.end(connection);
             audit(connection, actor, keepsSecrets ? "keep-with-same-links" : "keep", rows);
+            return rows;
         });
     }
 
@@ -144,18 +144,19 @@ public final class Reviews {
             return rows;
         };
         List<Effects.Row> chosen = actor.isAdministrator()  // removing a provider ends the access of others
-                ? PriorityTransaction.ofAdministrator(database).call(removal) : removeCancellably(removal);
+                ? PriorityTransaction.ofAdministrator(database).call(removal) : inCancellableTransaction(removal);
         chosen.stream().filter(row -> !row.kind().isSuspendable())
                 .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
                         .filter(item -> numbers.isPresent() || item.isSuspended())
                         .ifPresent(item -> undo(item, actor)));
     }
 
-    private List<Effects.Row> removeCancellably(Database.Work<List<Effects.Row>> removal) {
-        return database.inTransaction(connection -> {
+    /** The work must call {@link CancellableWork#end}. */
+    private <T> T inCancellableTransaction(Database.Work<T> work) {
+        return CancellableWork.explainCancellation(() -> database.inTransaction(connection -> {
             CancellableWork.CHANGE.begin(connection);
-            return removal.on(connection);
-        });
+            return work.on(connection);
+        }));
     }
 
     /** Ends the access that came through the suspended providers. Returns the numbers of the others, which stay. */

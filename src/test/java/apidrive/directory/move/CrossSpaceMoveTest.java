@@ -88,7 +88,7 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         new Accounts(runner).distrust("ada", true, ADMIN);
 
-        assertThatThrownBy(slow::join).cause().matches(BUSY::matches).hasMessageContaining("nothing was moved");
+        assertThatThrownBy(slow::join).cause().matches(BUSY::matches).hasMessageContaining("nothing was changed");
         assertThat(sizes(ADMINISTRATOR, "ada/a")).containsExactly(1L);
     }
 
