@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.owner.Owner;
 import apidrive.common.tree.Label;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.http.HttpDate;
@@ -140,6 +141,7 @@ public final class UploadResource {
         UploadRequest.requireUnencoded(request);
         long offset = number(request, OFFSET)
                 .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
+        requireTokenIfUnlimited(id, request);
         Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),
                 checksum(request), () -> rateLimit.admit(request));
         return describe(id, upload, Response.noContent(), request).build();
@@ -151,6 +153,13 @@ public final class UploadResource {
     public Response delete(@PathParam("id") String id) {
         uploads.terminate(id);
         return Response.noContent().build();
+    }
+
+    /** An upload by a token of the drive has no quota, and no account whose reset would end it. */
+    private void requireTokenIfUnlimited(String id, HttpServletRequest request) {
+        if (uploads.owner(id).equals(Owner.OPERATOR) && !authenticator.owner(request).equals(Owner.OPERATOR)) {
+            throw FORBIDDEN.because("this upload was created with a token of the drive; send one with each part");
+        }
     }
 
     /** A limited credential may upload only what it could then save as a file. */

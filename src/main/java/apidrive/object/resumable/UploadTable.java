@@ -47,6 +47,7 @@ final class UploadTable {
                 created_at, expires_at, pin, uploader, owner, is_local)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final String FIND = "SELECT " + COLUMNS + " FROM directory.upload WHERE id = ? AND expires_at > ?";
+    private static final String OWNER = "SELECT owner FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = FIND + " FOR UPDATE";
     private static final String CLAIM = "UPDATE directory.upload SET writer = ? WHERE id = ?";
     private static final String IS_CLAIMED = "SELECT 1 FROM directory.upload WHERE id = ? AND writer = ?";
@@ -117,6 +118,12 @@ final class UploadTable {
     /** Throws UPLOAD_NOT_FOUND if the upload is unknown or has expired. */
     Upload find(Digest id, Instant now) {
         return database.first(FIND, UploadTable::row, id.bytes(), now).orElseThrow(UploadTable::unknown).upload();
+    }
+
+    /** Throws like {@link #find}. */
+    Owner owner(Digest id, Instant now) {
+        return database.first(OWNER, row -> Owner.of(row.getString(1)), id.bytes(), now)
+                .orElseThrow(UploadTable::unknown);
     }
 
     /** Takes over an upload. Throws UPLOAD_NOT_FOUND, or OFFSET_MISMATCH if it is not at {@code offset}. */

@@ -208,6 +208,11 @@ public final class Uploads {
         return new UploadTable(database).deleteExpired(now, limit);
     }
 
+    /** Returns the owner against which an upload counts. Throws UPLOAD_NOT_FOUND. */
+    public Owner owner(String secret) {
+        return table.owner(key(secret), clock.instant());
+    }
+
     private static void cancel(Writer older) {
         if (older != null) {
             older.client().ifPresent(client -> client.cancel(UploadTable.superseded()));

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -898,6 +899,23 @@ class ResetTest {
 
             assertThat(status.join()).isIn(401, 503);
         }
+    }
+
+    @Test
+    void a_resumable_upload_by_a_token_of_the_drive_needs_a_working_one() {
+        String token = inviteAdministrator("tus-token").ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer")
+                .text("Token").orElseThrow();
+        TestClient program = stranger.bearer(token);
+        String upload = program.with("Tus-Resumable", "1.0.0", "Upload-Length", "9").post("/api/drive/upload")
+                .header("Location");
+        Function<TestClient, Integer> append = client -> client.call("PATCH", upload, new byte[0], "Tus-Resumable",
+                "1.0.0", "Upload-Offset", "0", "Content-Type", "application/offset+octet-stream").status();
+        assertThat(append.apply(program)).isEqualTo(204);
+
+        reset("tus-token");
+
+        assertThat(Stream.of(stranger, mallory).map(append)).containsOnly(403);
+        await().until(() -> append.apply(program) != 204);
     }
 
     @Test
