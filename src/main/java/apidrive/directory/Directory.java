@@ -82,6 +82,7 @@ public final class Directory {
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
         return database.inSnapshot(connection -> {
+            caller.requireEnabledIfLink(connection);
             EncryptionRule.check(connection, path, caller);
             PathState file = PathState.find(connection, path, caller);
             Found found = file.found();

@@ -102,6 +102,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
                 Base64.getEncoder().encodeToString(summed.hasher().digest(checksum.get().getAlgorithm())));
         return call.drive().parts().write(new Destination<>(call.space(),
                 () -> storage.multiparts().room(upload, call.caller(), number),
+                () -> storage.multiparts().requireAccess(upload, call.caller()),
                 draft -> storage.multiparts().putPart(upload, call.caller(), number, draft, sums.get())),
                 new Upload(summed, length, Label.NONE, Map.of()));
     }

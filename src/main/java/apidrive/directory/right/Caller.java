@@ -121,6 +121,14 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return otherSubjects.stream().anyMatch(subject -> subject.startsWith(Subjects.LINK));
     }
 
+    /** Throws FORBIDDEN for a link whose creator is disabled. A lookup of a path does not notice that. */
+    public void requireEnabledIfLink(Connection connection) throws SQLException {
+        if (isLink() && Sql.first(connection, DISABLED_LINK, row -> true,
+                connection.createArrayOf("text", otherSubjects.toArray())).isPresent()) {
+            throw FORBIDDEN.because("this link has ended; ask for a new one");
+        }
+    }
+
     /** Returns the caller with the session that was just opened for it. */
     public Caller withSession(UUID id) {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential, limit,
@@ -152,22 +160,13 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     /** Returns the {@link #subjectList} without the limit, given the {@link #accountAndGroups} without it. */
     public List<String> subjectList(Connection connection, List<String> own) throws SQLException {
-        if (own.isEmpty() && hasAccessEnded(connection)) {
+        if (own.isEmpty() && isSignedIn() && (account.isPresent() || !actor().hasAccess(connection))) {
             return List.of();
         }
         List<String> subjects = new ArrayList<>(otherSubjects);
         secret.ifPresent(subjects::add);
         subjects.addAll(own);
         return subjects;
-    }
-
-    /** For a caller that has no subject of an account now. */
-    private boolean hasAccessEnded(Connection connection) throws SQLException {
-        if (isSignedIn()) {
-            return account.isPresent() || !actor().hasAccess(connection);
-        }
-        return isLink() && Sql.first(connection, DISABLED_LINK, row -> true,
-                connection.createArrayOf("text", otherSubjects.toArray())).isPresent();
     }
 
     /** Whether the caller is an administrator whose access has not ended, given its {@link #subjectList}. */

@@ -106,11 +106,17 @@ public final class Multiparts {
     /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */
     public long room(Multipart upload, Caller caller, int number) {
         return database.inSnapshot(connection -> {
-            requireGuestMayWrite(connection, upload, caller);
-            get(connection, upload.key(), upload.id(), caller);  // checks the rights of other callers
             long room = caller.isGuest() ? Spaces.quotaBound(connection, upload.key().space())
                     : Spaces.roomFor(connection, PathState.find(connection, upload.key().path(), caller));
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
+        });
+    }
+
+    /** Throws if the caller has lost the right to add parts, or the upload was aborted. */
+    public void requireAccess(Multipart upload, Caller caller) {
+        database.inSnapshot(connection -> {
+            requireGuestMayWrite(connection, upload, caller);
+            return get(connection, upload.key(), upload.id(), caller);
         });
     }
 

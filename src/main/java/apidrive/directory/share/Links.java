@@ -37,7 +37,8 @@ public final class Links {
     private static final String COUNT =
             "UPDATE directory.share SET downloads = downloads + 1 WHERE id = ? AND " + HAS_DOWNLOADS;
     /** A request waits with its place for downloads, and the link's owner can keep the row locked for minutes. */
-    private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofSeconds(1));
+    private static final String WITH_SHORT_WAIT =  // always true; as a condition, it needs no statement of its own
+            " AND (SELECT %s) IS DISTINCT FROM ''".formatted(TimeLimit.lockWaitsAtMost(Duration.ofSeconds(1)));
     private static final int MAX_SENDER = 64;  // characters, as in a display name
 
     /** A valid link, and its secret. */
@@ -111,10 +112,7 @@ public final class Links {
 
     /** Throws {@link apidrive.common.sql.SqlFailure} if the link stays locked, also when a request cleans up. */
     private int updateSoon(String sql, Object... values) {
-        return Client.callWith(Client.Wait.LIMITED, () -> database.inTransaction(connection -> {
-            Sql.run(connection, LIMIT_WAIT);
-            return Sql.run(connection, sql, values);
-        }));
+        return Client.callWith(Client.Wait.LIMITED, () -> database.update(sql + WITH_SHORT_WAIT, values));
     }
 
     /** Removes line breaks and invisible characters, such as those that reverse the text around the name. */
