@@ -80,6 +80,14 @@ class AccountsTest {
     }
 
     @Test
+    void registration_refuses_the_name_of_a_group_that_was_just_deleted() {
+        admin.ok("POST", "/api/admin/accounts", "Name", "former-team", "IsGroup", true);
+        admin.ok("DELETE", "/api/admin/accounts/former-team");
+
+        register("former-team").is(409);
+    }
+
+    @Test
     void a_wrong_password_and_an_unknown_name_get_the_same_answer() {
         invite(admin, "kim");
         Reply wrong = signIn(stranger, "kim", "wrong");
