@@ -11,8 +11,8 @@ import apidrive.common.sql.TimeLimit;
 import apidrive.directory.account.Audit;
 
 /**
- * A folder that is moved into a shared one is shared too, with all files that it gets later. So in the space of a
- * group, the mover becomes a further origin of a colleague's share, and a reset of the mover suspends it.
+ * A folder that is moved into a shared one is shared too, with all files that it gets later. So in its own space or
+ * a group's, the mover becomes a further origin of a colleague's share, and a reset of the mover suspends it.
  */
 public final class WidenedShares {
     /** The condition that a row of {@code origin} counts towards the limits of its share. All members may widen it. */
@@ -26,8 +26,8 @@ public final class WidenedShares {
             SELECT id FROM directory.share JOIN directory.space USING (space)
               JOIN directory.account AS team USING (account), directory.account AS me
              WHERE space = ? AND entry = ANY (?) AND (entry <> ALL (?) OR subject = 'bucket')
-               AND me.account = ? AND team.is_group AND creator IS NOT NULL
-               AND (me.is_administrator OR team.account IN (
+               AND me.account = ? AND creator IS NOT NULL
+               AND (team.account = me.account OR team.is_group AND me.is_administrator OR team.account IN (
                     SELECT group_id FROM directory.membership WHERE member = me.account AND role <> 'viewer'))
                AND NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS own
                                 WHERE own.account = me.account)""";

@@ -786,6 +786,19 @@ class ResetTest {
     }
 
     @Test
+    void a_reset_suspends_the_link_of_an_administrator_into_which_an_own_folder_was_moved() {
+        TestClient thief = invite(admin, "helped");
+        Stream.of("press", "wages").forEach(folder -> thief.write(FILES + "helped/" + folder + "/file", "text"));
+        String link = createLink(inviteAdministrator("helping"), "helped/press/") + "/wages/file";
+        thief.post(FILES + "helped/wages/?move=press/wages/").is(200);
+        stranger.get(link).is(200);
+
+        assertThat(kinds(reset("helped"))).containsExactly("share");
+
+        stranger.get(link).is(404);
+    }
+
+    @Test
     void a_share_that_got_a_folder_while_it_was_suspended_keeps_its_rights() {
         TestClient creator = invite(admin, "first-reset");
         TestClient mover = invite(admin, "second-reset");
