@@ -331,6 +331,12 @@ public final class Accounts {
         Sql.run(connection, DELETE, account.id());
     }
 
+    /** Whether a name is neither reserved nor in use, and was not deleted in the last 30 days. */
+    public boolean mayRegister(String name) {
+        return !isReserved(name) && findByName(name).isEmpty()
+                && !database.autocommit(connection -> Audit.wasDeletedLately(connection, name));
+    }
+
     /** Returns an account or group in the caller's transaction. Throws NOT_FOUND. */
     public static Account get(Connection connection, String name) throws SQLException {
         return find(connection, BY_NAME, name);

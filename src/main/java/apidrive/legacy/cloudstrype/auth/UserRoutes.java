@@ -9,7 +9,6 @@ import java.util.UUID;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Identity;
@@ -81,7 +80,7 @@ record UserRoutes(AuthParts parts) {
     private String freeName(String email) {
         String letters = LowerCase.of(email).replaceAll("@.*|[^a-z0-9]", "");
         String stem = letters.substring(0, Math.min(letters.length(), MAX_STEM));
-        boolean isFree = !stem.isEmpty() && !FilePath.isPublic(stem) && parts.accounts().findByName(stem).isEmpty();
+        boolean isFree = !stem.isEmpty() && parts.accounts().mayRegister(stem);
         return isFree ? stem : stem + UUID.randomUUID().toString().substring(0, SUFFIX_DIGITS);
     }
 
