@@ -1,5 +1,6 @@
 package apidrive.app;
 
+import apidrive.http.auth.AccessCheckFilter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -333,6 +334,7 @@ public final class Node implements AutoCloseable {
             all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), traffic.metrics()));
         }
         all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));
+        all.add(new AccessCheckFilter(owners.limits().accessChecks(), context.directoryDatabase()));
         all.add(protocols);
         all.add(new PageFilter(policy.policies()));
         all.add(new AccessFilter(access.authenticator(), context.directory().connection(), traffic.metrics()));

@@ -79,6 +79,6 @@ final class OwnerModule {
         jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
         jobs.start(deleted);
         jobs.start(overQuota);
-        jobs.start(limits.uploadChecks());
+        jobs.start(limits.accessChecks());
     }
 }

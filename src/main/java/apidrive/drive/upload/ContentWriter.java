@@ -1,5 +1,6 @@
 package apidrive.drive.upload;
 
+import apidrive.object.owner.AccessCheckJob;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,6 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
 import apidrive.object.owner.Reservation;
-import apidrive.object.owner.UploadCheckJob;
 import apidrive.object.read.InlineBytes;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
@@ -56,7 +56,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
     <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
-        try (UploadCheckJob.Watch watch = services.owners().uploadChecks().watch(destination.access())) {
+        try (AccessCheckJob.Watch watch = services.owners().accessChecks().watch(destination.access())) {
             // A caller that may only add files would fail the check once its own file exists.
             return receive(destination.beforeCommit(watch::close), upload, mayBeInline);
         }

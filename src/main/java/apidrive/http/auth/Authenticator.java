@@ -127,8 +127,9 @@ public final class Authenticator {
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
         if (!publicAccess().includes(needed)) {
-            admit(AuthHeaders.credential(request).flatMap(recent::fresh).orElseGet(() -> requireAtOnce(request, true)),
-                    request);
+            Identity identity = AuthHeaders.credential(request).flatMap(recent::fresh)
+                    .orElseGet(() -> requireAtOnce(request, true));
+            AccessCheckFilter.watch(request, actor(admit(identity, request), request));
         }
     }
 
@@ -267,7 +268,11 @@ public final class Authenticator {
         return recent.before(directory.sinceLastUp(), credential).or(() -> nodeSessions.find(request));
     }
 
+    /** A request that may store in the name of an identity ends with its access, even where strangers may store. */
     private Owner owner(HttpServletRequest request, Optional<Identity> identity) {
+        if (identity.isPresent() && !AuthHeaders.isSafe(request)) {
+            AccessCheckFilter.watch(request, actor(identity.get(), request));
+        }
         return identity.map(known -> known.account().map(Owner::ofAccount).orElse(Owner.OPERATOR))
                 .orElseGet(() -> Owner.ofAddress(client(request), ClientAddressResolver.isLocal(request)));
     }

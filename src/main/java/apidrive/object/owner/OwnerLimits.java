@@ -40,7 +40,7 @@ public final class OwnerLimits {
     private final DeletedDataJob deleted;
     private final OverQuotaJob overQuota;
     private final Balances balances;
-    private final UploadCheckJob uploadChecks;
+    private final AccessCheckJob accessChecks;
     private final Meter meter = new Meter();
     private final AtomicBoolean wasAsked = new AtomicBoolean();
     private final Object counting = new Object();
@@ -52,11 +52,11 @@ public final class OwnerLimits {
         this.deleted = deleted;
         this.overQuota = overQuota;
         this.balances = new Balances(usage, isDirectoryUp);
-        this.uploadChecks = new UploadCheckJob(isDirectoryUp);
+        this.accessChecks = new AccessCheckJob(isDirectoryUp);
     }
 
-    public UploadCheckJob uploadChecks() {
-        return uploadChecks;
+    public AccessCheckJob accessChecks() {
+        return accessChecks;
     }
 
     /**

@@ -7,6 +7,7 @@ import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
 
+import apidrive.object.owner.AccessCheckJob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,6 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.Uploader;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.Reservation;
-import apidrive.object.owner.UploadCheckJob;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -171,7 +171,7 @@ public final class Uploads {
                 }
                 ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
                         claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
-                UploadCheckJob.Watch watch = limits.uploadChecks().watch(() -> table.requireCurrent(claim));
+                AccessCheckJob.Watch watch = limits.accessChecks().watch(() -> table.requireCurrent(claim));
                 try (watch; Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
                     return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
                             clock, this::expiry, contentKey(secret, before))

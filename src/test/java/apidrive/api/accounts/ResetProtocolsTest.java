@@ -13,6 +13,7 @@ import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,6 +57,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What an intruder has begun or signed in any protocol must not work after a reset. */
 class ResetProtocolsTest {
     private static final String SHARD_KEY = "the key of the shard";
+    private static final String OBJECTS = "/api/drive/object";
+    private static final String TUS_PART =
+            "Tus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: application/offset+octet-stream\r\n";
     private static final int LARGE = 16 << 20;  // more than the buffers of a connection hold
 
     private static TestNode node;
@@ -132,10 +136,10 @@ class ResetProtocolsTest {
             String link = createLink(s3.person(), box, "Rights", List.of("add"));
             String tus = s3.person().with("Tus-Resumable", "1.0.0", "Upload-Length", "" + LARGE)
                     .post("/api/drive/upload").header("Location");
-            Socket resumable = beginUpload("PATCH", tus,
-                    "Tus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: application/offset+octet-stream\r\n");
+            Socket resumable = beginUpload("PATCH", tus, TUS_PART);
             Map<String, Socket> stolen = Map.of("native", beginUpload(FILES + box + "b", token),
                     "WebDAV", beginUpload("/dav/" + box + "c", token), "link", beginUpload(link + "/d", ""),
+                    "object", beginUpload("POST", OBJECTS, token),
                     "S3", beginUpload(presign(s3, "PUT", "/box/e"), ""),
                     "S3 part", beginUpload(presign(s3, "PUT", "/box/f?partNumber=1&uploadId=" + s3.client()
                             .createMultipartUpload(request -> request.bucket("box").key("f")).uploadId()), ""));
@@ -154,6 +158,31 @@ class ResetProtocolsTest {
             assertThat(statusAfter(resumable, 0)).endsWith(" 423");
             assertThat(statusAfter(honest, LARGE)).endsWith(" 201");
         }
+    }
+
+    @Test
+    void running_transfers_without_a_path_end_with_a_token_of_the_drive() throws IOException {
+        TestClient robbed = invite(admin, "transfers");
+        admin.ok("PUT", "/api/admin/accounts/transfers", "IsAdministrator", true);
+        String secret = robbed.ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token")
+                .orElseThrow();
+        String token = "Authorization: Bearer " + secret + "\r\n";
+        String tus = stranger.bearer(secret).with("Tus-Resumable", "1.0.0", "Upload-Length", "" + LARGE)
+                .post("/api/drive/upload").header("Location");
+        String object = admin.call("POST", OBJECTS, new byte[LARGE]).header("Location");
+        admin.ok("PUT", "/api/admin/policy", "PublicAccess", "none");
+        Socket download = begin(object, token);
+        admin.ok("PUT", "/api/admin/policy", "PublicAccess", "write");
+        Map<String, Socket> uploads = Map.of("object", beginUpload("POST", OBJECTS, token),
+                "SOS", beginUpload("POST", "/upload", token), "tus", beginUpload("PATCH", tus, token + TUS_PART));
+
+        reset("transfers");
+
+        for (Map.Entry<String, Socket> upload : uploads.entrySet()) {
+            assertThat(statusAfter(upload.getValue(), 0)).as(upload.getKey()).endsWith(" 401");
+        }
+        await().until(() -> admin.read("/metrics").contains("\napidrive_object_downloads 0"));
+        assertThat(finish(download)).isLessThan(LARGE);
     }
 
     private static Socket beginUpload(String path, String headers) throws IOException {

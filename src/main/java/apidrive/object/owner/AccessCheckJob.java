@@ -17,18 +17,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends long uploads whose caller has lost the right to write, as by a reset. Their commit would fail anyway, but a
- * slow client could keep its slots, and its part of the quota, for days. Thread-safe.
+ * Ends long requests whose client has lost its right, as by a reset. Even an upload whose commit would fail could
+ * otherwise keep its slots, and its part of the quota, for days. Thread-safe.
  *
  * <p>Rejected: a check between reads, because a client can send bytes that are not part of the file.
  */
-public final class UploadCheckJob implements Job {
-    private static final Logger LOG = LoggerFactory.getLogger(UploadCheckJob.class);
+public final class AccessCheckJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessCheckJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     /** HTTP statuses. Other obstacles, such as a WebDAV lock or a full quota, may be gone when the upload ends. */
     private static final Set<Integer> ACCESS_DENIED = Set.of(401, 403, 404);
 
-    /** One running upload. Its request is not cancelled after {@link #close}, which may be called twice. */
+    /** One running request. It is not cancelled after {@link #close}, which may be called twice. */
     public final class Watch implements AutoCloseable {
         private final Optional<Client> client = Client.current();
         private final long startNanos = System.nanoTime();
@@ -53,7 +53,7 @@ public final class UploadCheckJob implements Job {
     private final Set<Watch> running = ConcurrentHashMap.newKeySet();
     private final BooleanSupplier isDirectoryUp;
 
-    UploadCheckJob(BooleanSupplier isDirectoryUp) {
+    AccessCheckJob(BooleanSupplier isDirectoryUp) {
         this.isDirectoryUp = isDirectoryUp;
     }
 
@@ -69,12 +69,12 @@ public final class UploadCheckJob implements Job {
 
     @Override
     public String name() {
-        return "upload-check";
+        return "access-check";
     }
 
     @Override
     public String description() {
-        return "Ends running uploads whose sender may no longer write";
+        return "Ends running requests whose client has lost its access";
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class UploadCheckJob implements Job {
                 watch.cancel(e);
             }
         } catch (SqlFailure e) {
-            LOG.debug("an upload goes on, because the directory failed", e);
+            LOG.debug("a request goes on, because the directory failed", e);
         }
     }
 }
