@@ -31,6 +31,16 @@ const describeRetention = ({ Name, Mode, Days }) => (Mode
   ? `“${Name}” locks new files for ${plural(Days, 'day')} (${Mode.toLowerCase()} mode)`
   : `“${Name}” does not lock new files`);
 
+const describeSettings = ({ Space, Details }) => ['restore', `Settings of ${Space}`,
+  [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies),
+    Details.KeepsS3History === false && 'no versions of what S3 programs replace'].filter(Boolean).join(' · '),
+  'The earlier numbers of versions and copies stay.'];
+
+const describePolicy = ({ Registration, PublicAccess }) => (Registration
+  ? ['people', 'Open registration', 'Anybody can create an account', 'Registration stays closed.']
+  : ['globe', 'Access without signing in',
+    `Anybody can ${PublicAccess === 'write' ? 'store and read' : 'read'} public files`, 'The earlier rule stays.']);
+
 /** For each kind: its icon, its name, what it does, and what removing it means. */
 const KINDS = {
   share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
@@ -46,10 +56,7 @@ const KINDS = {
     `Where the files of ${Space} are stored`,
     `${DataPieces > 1 ? `${DataPieces} + ${ParityPieces} pieces` : copies(ParityPieces + 1)} ${PLACES[Location]}`,
     'The files stay on the servers.'],
-  settings: ({ Space, Details }) => ['restore', `Settings of ${Space}`,
-    [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies),
-      Details.KeepsS3History === false && 'no versions of what S3 programs replace'].filter(Boolean).join(' · '),
-    'The earlier numbers of versions and copies stay.'],
+  settings: (item) => (item.Space ? describeSettings(item) : describePolicy(item.Details)),
   webhook: ({ Space, Details }) => ['globe',
     `Webhook for ${Details.Path ? `${Space}/${Details.Path}` : `all files of ${Space}`}`,
     `Sends the names of files to ${Details.Url}`, `The receiver gets no more events. ${GONE}`],
@@ -71,7 +78,8 @@ const KINDS = {
   token: ({ Name, Details }) => ['key', `${TOKENS[Details.Kind]} “${Name}”`, null, `It never works again. ${GONE}`],
   'encryption-key': () => ['lock', 'Your encryption password', 'Opens your encrypted spaces',
     'You choose a new one, and a member of each encrypted group must give you its key again.'],
-  account: ({ Name }) => ['people', `Account ${Name}`, 'Was created, enabled, or given a password link or address',
+  account: ({ Name, Details }) => ['people', `Account ${Name}`,
+    Details.Registration ? 'Was not invited' : 'Was created, enabled, or given a password link or address',
     'The account is disabled and loses its password and keys. What it has set up is suspended. Its files stay.'],
   administrator: ({ Name }) => ['server', `Administrator ${Name}`, 'Can read all files, and reset passwords',
     `${Name} is no longer an administrator, and what this account has set up is suspended.`],
@@ -124,11 +132,14 @@ function itemRow(item, session, reload) {
 }
 
 /** For example "Set up 14 Dec with the app password “laptop”, from 203.0.113.7". */
-function originOf({ CreatedAt, CreatedBy, CredentialKind, CredentialName, Client, Details }, session) {
+function originOf({ Kind, CreatedAt, CreatedBy, CredentialKind, CredentialName, Client, Details }, session) {
   const unnamed = { password: 'the password', provider: 'single sign-on or a cloud account',
     'new-account': 'the account' };
   const credential = unnamed[CredentialKind] ?? `the ${CREDENTIALS[CredentialKind]} “${CredentialName}”`;
   const author = [session.Account, CredentialName, 'everybody'].includes(CreatedBy) ? '' : ` by ${CreatedBy}`;
+  if (Kind === 'account' && Details.Registration) {
+    return `Registered ${date(CreatedAt)} from ${Client}. Registration was opened${author} with ${credential}`;
+  }
   const act = Details.IsWidened ? 'Another person’s share. A folder was first moved into it' : 'Set up';
   return `${act} ${date(CreatedAt)}${author} with ${credential}, from ${Client}`;
 }

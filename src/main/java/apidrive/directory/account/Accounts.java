@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NAME_TAKEN;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
+import apidrive.directory.origin.PolicyOrigins;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -143,10 +144,6 @@ public final class Accounts {
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
-        if (actor.name().equals(Subjects.EVERYBODY)
-                && Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {
-            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
-        }
         Optional<UUID> id = isReserved(name) ? Optional.empty()
                 : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
@@ -165,6 +162,16 @@ public final class Accounts {
         Audit.recordSuccess(connection, actor, draft.isGroup() ? "create-group" : "create-account",
                 name + (draft.isAdministrator() ? " administrator" : ""));
         return lock(connection, name);
+    }
+
+    /** Creates the account of a stranger, like {@link #create}. Throws FORBIDDEN unless registration is open. */
+    static Account register(Connection connection, Draft draft, String client) throws SQLException {
+        if (Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {
+            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
+        }
+        Account account = create(connection, draft, new Audit.Actor(Subjects.EVERYBODY, client));
+        PolicyOrigins.recordRegistered(connection, account.id(), client);
+        return account;
     }
 
     /** Returns the account {@link #OF_SETTINGS}, which it creates if needed. Locks it until the transaction ends. */

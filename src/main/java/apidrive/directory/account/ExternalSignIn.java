@@ -12,7 +12,6 @@ import java.util.UUID;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
-import apidrive.directory.right.Subjects;
 
 /**
  * The steps of a sign-in for which a cloud or an identity provider, not a stored password, proves who the client is.
@@ -142,7 +141,7 @@ public final class ExternalSignIn {
                 && text.chars().noneMatch(Character::isISOControl));
         String wanted = address.map(text -> text.split("[@+]", 2)[0]).flatMap(Account::parseName)
                 .filter(name -> name.length() <= MAX_NAME_LENGTH && !Accounts.isReserved(name)).orElse("user");
-        return Accounts.create(connection, Accounts.Draft.person(freeName(connection, wanted), label, address),
-                new Audit.Actor(Subjects.EVERYBODY, client));
+        return Accounts.register(connection, Accounts.Draft.person(freeName(connection, wanted), label, address),
+                client);
     }
 }

@@ -19,7 +19,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.CommonPasswords;
 
 /**
@@ -94,7 +93,7 @@ public final class Passwords {
         throttle.countRegistration(device.client());
         String hash = hash(password);
         return database.inTransaction(connection -> {
-            Account account = Accounts.create(connection, draft, new Audit.Actor(Subjects.EVERYBODY, device.client()));
+            Account account = Accounts.register(connection, draft, device.client());
             if (Audit.wasDeletedLately(connection, account.name())) {  // others may still send files to its paths
                 throw NAME_TAKEN.because("the name '" + account.name() + "' was in use lately; choose another");
             }

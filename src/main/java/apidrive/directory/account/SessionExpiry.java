@@ -1,12 +1,13 @@
 package apidrive.directory.account;
 
+import apidrive.directory.origin.PolicyOrigins;
 import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 
-/** Deletes expired credentials, sessions, lock-outs and audit rows. */
+/** Deletes expired credentials, sessions, lock-outs, audit rows and origins of the policy. */
 public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
@@ -34,6 +35,7 @@ public final class SessionExpiry implements Job {
         new Sessions(database).deleteExpired();
         throttle.deleteOld(now);
         Audit.deleteOld(database);
+        PolicyOrigins.deleteOld(database);
         return INTERVAL;
     }
 }

@@ -18,16 +18,18 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Credential;
 import apidrive.directory.store.StoragePolicy;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 
-/** One statement for each kind of thing. Its only parameter is the numbers of the origins to act on. */
-record Effects(Map<OriginKind, String> statements) {
+/** The statements for each kind of thing. Their only parameter is the numbers of the origins to act on. */
+record Effects(Multimap<OriginKind, String> statements) {
     /** The copies that a suspended policy falls back to, and that a space without a setting counts as. */
     private static final int COPIES = StoragePolicy.DEFAULT.layout().pieces();
 
@@ -100,6 +102,7 @@ record Effects(Map<OriginKind, String> statements) {
                  WHERE used_by IS NULL AND id IN (SELECT target FROM directory.origin WHERE number = ANY (?))
                 RETURNING id)
             DELETE FROM directory.origin WHERE target IN (SELECT id FROM unused) AND kind = 'join-token'"""))
+            .and(SETTINGS, PolicyOrigins.SUSPEND)
             .and(PROVIDER, setSuspended("provider", true))
             .and(ROLE, """
             WITH removed AS (
@@ -148,6 +151,7 @@ record Effects(Map<OriginKind, String> statements) {
             ADMINISTRATOR, """
             UPDATE directory.account SET is_administrator = true
              WHERE account IN (SELECT person FROM directory.origin WHERE number = ANY (?))"""))
+            .and(SETTINGS, PolicyOrigins.KEEP)
             .and(PROVIDER, setSuspended("provider", false))
             .and(ROLE, """
             INSERT INTO directory.membership (member, group_id, role)
@@ -199,9 +203,13 @@ record Effects(Map<OriginKind, String> statements) {
         }
     }
 
-    /** Adds a statement; {@link Map#of} takes only ten. */
+    private Effects(Map<OriginKind, String> statements) {
+        this(Multimaps.forMap(statements));
+    }
+
+    /** Adds a statement; {@link Map#of} takes only ten, and one for each kind. */
     private Effects and(OriginKind kind, String statement) {
-        Map<OriginKind, String> all = new EnumMap<>(statements);
+        Multimap<OriginKind, String> all = ArrayListMultimap.create(statements);
         all.put(kind, statement);
         return new Effects(all);
     }
@@ -215,7 +223,9 @@ record Effects(Map<OriginKind, String> statements) {
                 if (LOCKS.containsKey(kind)) {
                     Sql.run(connection, LOCKS.get(kind), origins);
                 }
-                Sql.run(connection, statements.get(kind), origins);
+                for (String statement : statements.get(kind)) {
+                    Sql.run(connection, statement, origins);
+                }
             }
         }
     }

@@ -8,7 +8,10 @@ public enum OriginKind {
     SHARE(true),
     STORE(true),
     STORAGE_POLICY(true),
-    /** Settings of a space that keep fewer versions or copies than it once did, or than the defaults. */
+    /**
+     * Settings of a space that keep fewer versions or copies than it once did, or than the defaults. Without a space,
+     * a rule of the drive that lets strangers in.
+     */
     SETTINGS(true),
     /** An OAuth application, to which other people may have granted access. */
     APPLICATION(true),

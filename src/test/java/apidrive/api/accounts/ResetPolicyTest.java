@@ -1,0 +1,140 @@
+package apidrive.api.accounts;
+
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Document;
+import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.origin.PolicyOrigins;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An intruder in an administrator's account must not come back as a stranger, or by registering. */
+class ResetPolicyTest {
+    private static final String POLICY = "/api/admin/policy";
+    private static final String REVIEW = "/api/drive/account/review";
+
+    private static TestNode node;
+    private static Database directory;
+    private static TestClient operator;
+    private static TestClient stranger;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("network-key-file", TestNode.NETWORK_KEY_FILE.toString()));
+        directory = new Database(node.directory().runner());
+        operator = administrator(node);
+        stranger = TestClient.of(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void makePrivate() {
+        operator.ok("PUT", POLICY, "PublicAccess", "none", "Registration", false);
+    }
+
+    @Test
+    void a_reset_closes_the_drive_again_until_the_changes_are_kept() {
+        TestClient robbed = inviteAdministrator("ada");
+        robbed.ok("PUT", POLICY, "PublicAccess", "read", "Registration", true);
+        robbed.ok("PUT", POLICY, "PublicAccess", "write");
+
+        TestClient owner = reset("ada");
+
+        assertThat(register("late")).isEqualTo(403);
+        assertThat(accessAndRegistration()).containsExactly("none", false);
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(accessAndRegistration()).containsExactly("write", true);
+    }
+
+    @Test
+    void a_colleague_who_saves_or_narrows_the_policy_hides_nothing() {
+        inviteAdministrator("bea").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
+        operator.ok("PUT", POLICY, "PublicAccess", "read", "Registration", true, "MaxLinkDays", 7);
+
+        TestClient owner = reset("bea");
+
+        assertThat(accessAndRegistration()).containsExactly("none", false);
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(accessAndRegistration()).containsExactly("read", true);
+    }
+
+    @Test
+    void an_appointed_administrator_hides_nothing_and_a_removed_change_stays_undone() {
+        TestClient robbed = inviteAdministrator("cy");
+        TestClient accomplice = invite(robbed, "accomplice");
+        robbed.ok("PUT", "/api/admin/accounts/accomplice", "IsAdministrator", true);
+        accomplice.ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
+
+        TestClient owner = reset("cy");
+        owner.ok("POST", REVIEW + "/remove", "IsAll", true);
+
+        assertThat(accessAndRegistration()).containsExactly("none", false);
+        assertThat(owner.read(REVIEW)).doesNotContain("\"settings\"");
+    }
+
+    @Test
+    void the_review_shows_an_account_that_registered_while_that_was_open_for_a_moment() {
+        TestClient robbed = inviteAdministrator("dan");
+        robbed.ok("PUT", POLICY, "Registration", true);
+        assertThat(register("sleeper")).isEqualTo(200);
+        robbed.ok("PUT", POLICY, "Registration", false);
+
+        assertThat(reset("dan").read(REVIEW)).contains("\"sleeper\"").doesNotContain("\"settings\"");
+    }
+
+    @Test
+    void a_registration_that_the_node_has_admitted_fails_once_registration_is_closed() {
+        assertThatThrownBy(() -> directory.run(connection ->
+                ExternalSignIn.register(connection, Optional.empty(), Optional.empty(), "127.0.0.1")))
+                .hasMessageContaining("registration has just been closed");
+    }
+
+    @Test
+    void a_drive_that_has_been_open_for_a_month_stays_open() {
+        inviteAdministrator("eve").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
+        directory.update("UPDATE directory.origin SET created_at = now() - interval '31 days'");
+        PolicyOrigins.deleteOld(directory);
+        assertThat(register("customer")).isEqualTo(200);
+
+        assertThat(reset("eve").read(REVIEW)).doesNotContain("customer");
+        assertThat(accessAndRegistration()).containsExactly("write", true);
+    }
+
+    private static List<Object> accessAndRegistration() {
+        Document policy = operator.ok("GET", POLICY);
+        return List.of(policy.get("PublicAccess").orElseThrow(), policy.get("Registration").orElseThrow());
+    }
+
+    private static int register(String name) {
+        return stranger.json("POST", "/api/drive/registration", "Name", name, "Password", PASSWORD).status();
+    }
+
+    private static TestClient inviteAdministrator(String name) {
+        TestClient person = invite(operator, name);
+        operator.ok("PUT", "/api/admin/accounts/" + name, "IsAdministrator", true);
+        return person;
+    }
+
+    private static TestClient reset(String name) {
+        return stranger.session(stranger.json("POST", "/api/drive/password-link", "Password", PASSWORD + "!",
+                "Token", tokenOf(operator.ok("POST", "/api/admin/accounts/" + name + "/password-link"))));
+    }
+}
