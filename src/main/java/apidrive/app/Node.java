@@ -1,6 +1,5 @@
 package apidrive.app;
 
-import apidrive.http.auth.AccessCheckFilter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,6 +44,7 @@ import apidrive.http.DocumentWriter;
 import apidrive.http.KnownParameters;
 import apidrive.http.ProblemMapper;
 import apidrive.http.RequestScope;
+import apidrive.http.auth.AccessCheckFilter;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.CorsFilter;
 import apidrive.http.connection.SlowClientFilter;

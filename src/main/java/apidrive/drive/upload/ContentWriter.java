@@ -1,6 +1,5 @@
 package apidrive.drive.upload;
 
-import apidrive.object.owner.AccessCheckJob;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +27,7 @@ import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
+import apidrive.object.owner.AccessCheckJob;
 import apidrive.object.owner.Reservation;
 import apidrive.object.read.InlineBytes;
 import apidrive.object.read.OpenObject;

@@ -126,7 +126,9 @@ public final class Authenticator {
     }
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
-        if (!publicAccess().includes(needed)) {
+        if (publicAccess().includes(needed)) {
+            AccessCheckFilter.watchPublic(request, () -> publicAccess().includes(needed));
+        } else {
             Identity identity = AuthHeaders.credential(request).flatMap(recent::fresh)
                     .orElseGet(() -> requireAtOnce(request, true));
             AccessCheckFilter.watch(request, actor(admit(identity, request), request));

@@ -7,7 +7,6 @@ import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
 
-import apidrive.object.owner.AccessCheckJob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +38,7 @@ import apidrive.common.wire.NodeId;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.Uploader;
+import apidrive.object.owner.AccessCheckJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.Reservation;
 import apidrive.object.write.ChunkUploader;

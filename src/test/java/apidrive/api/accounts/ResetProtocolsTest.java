@@ -185,6 +185,24 @@ class ResetProtocolsTest {
         assertThat(finish(download)).isLessThan(LARGE);
     }
 
+    @Test
+    void the_running_uploads_of_strangers_end_when_the_drive_is_closed_to_them() throws IOException {
+        Socket object = beginUpload("POST", OBJECTS, "");
+        Socket file = beginUpload(FILES + "public/stranger", "");
+        Socket signedIn = beginUpload(FILES + "public/signed-in",
+                "Authorization: Bearer " + credential(mallory, "token") + "\r\n");
+
+        admin.ok("PUT", "/api/admin/policy", "PublicAccess", "read");
+
+        try {
+            assertThat(statusAfter(object, 0)).endsWith(" 401");
+            assertThat(statusAfter(file, 0)).endsWith(" 401");
+            assertThat(statusAfter(signedIn, LARGE)).endsWith(" 201");
+        } finally {
+            admin.ok("PUT", "/api/admin/policy", "PublicAccess", "write");
+        }
+    }
+
     private static Socket beginUpload(String path, String headers) throws IOException {
         return beginUpload("PUT", path, headers);
     }
