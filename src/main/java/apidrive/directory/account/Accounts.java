@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NAME_TAKEN;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
-import apidrive.directory.origin.PolicyOrigins;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +25,7 @@ import apidrive.directory.Spaces;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.PolicyOrigins;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.share.Shares;

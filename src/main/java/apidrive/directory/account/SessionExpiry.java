@@ -1,11 +1,11 @@
 package apidrive.directory.account;
 
-import apidrive.directory.origin.PolicyOrigins;
 import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
+import apidrive.directory.origin.PolicyOrigins;
 
 /** Deletes expired credentials, sessions, lock-outs, audit rows and origins of the policy. */
 public final class SessionExpiry implements Job {

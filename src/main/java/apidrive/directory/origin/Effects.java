@@ -175,6 +175,7 @@ record Effects(Multimap<OriginKind, String> statements) {
             ROLE, """
             DELETE FROM directory.origin WHERE kind = 'role' AND (person, space) IN (
                 SELECT person, space FROM directory.origin WHERE number = ANY (?))""",
+            SETTINGS, PolicyOrigins.SUSPEND,  // again, because a node of 1.0.0-rc.1 only marks these
             WEBHOOK, delete("webhook"),
             LIFECYCLE, delete("lifecycle"),
             // Only OpenID Connect pauses accounts.

@@ -39,6 +39,8 @@ public final class PolicyOrigins {
 
     private static final Origins.Target REGISTRATION = Origins.Target.of(OriginKind.SETTINGS, new UUID(0, 1));
     private static final Origins.Target PUBLIC_ACCESS = Origins.Target.of(OriginKind.SETTINGS, new UUID(0, 2));
+    private static final String LOCK =
+            "SELECT FROM directory.origin WHERE target IN (?, ?) AND kind = 'settings' ORDER BY number FOR UPDATE";
     private static final String SAVE_REGISTRATION = """
             UPDATE directory.origin SET saved = '{"Registration": true}' WHERE target = ? AND kind = 'settings'""";
     private static final String SAVE_ACCESS = """
@@ -69,6 +71,12 @@ public final class PolicyOrigins {
                AND created_at < now() - interval '30 days'""";
 
     private PolicyOrigins() {
+    }
+
+    /** Takes locks in the order of a reset or review. Call it before locking the policy. */
+    public static void lock(Connection connection, Audit.Actor actor) throws SQLException {
+        Origins.lockAccount(connection, actor);
+        Sql.run(connection, LOCK, REGISTRATION.id(), PUBLIC_ACCESS.id());
     }
 
     /** Records that registration has just been opened or closed. Throws like {@link Origins#record}. */

@@ -9,7 +9,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.PolicyOrigins;
 import apidrive.directory.policy.PolicyRows.Stored;
 import java.net.URI;
@@ -77,7 +76,7 @@ public final class DirectoryPolicy {
     }
 
     private void change(Connection connection, Document changes, Audit.Actor actor) throws SQLException {
-        Origins.lockAccount(connection, actor);
+        PolicyOrigins.lock(connection, actor);
         Stored stored = PolicyRows.lock(connection);
         DrivePolicy chosen = stored.chosen().with(changes);
         if (chosen.isPrivate() && changes.get(DrivePolicy.PUBLIC_ACCESS).isPresent() && !network.isClosed()) {
@@ -91,13 +90,15 @@ public final class DirectoryPolicy {
         }
         if (!chosen.equals(stored.chosen()) || !PolicyRows.read(connection).inForce().equals(stored.inForce())) {
             PolicyRows.update(connection, chosen);
-            recordOrigins(connection, stored.inForce(), PolicyRows.read(connection).inForce(), actor);
+            // The stricter of both counts as the past: a setting can hide a change, and the change can replace it.
+            recordOrigins(connection, stored.chosen().restrictedTo(stored.inForce()), changes, actor);
             Audit.recordSuccess(connection, actor, "change-policy", new String(Format.JSON.write(changes), UTF_8));
         }
     }
 
-    private static void recordOrigins(Connection connection, DrivePolicy before, DrivePolicy after, Audit.Actor actor)
+    private static void recordOrigins(Connection connection, DrivePolicy before, Document changes, Audit.Actor actor)
             throws SQLException {
+        DrivePolicy after = before.with(changes);
         if (after.isRegistrationOpen() != before.isRegistrationOpen()) {
             PolicyOrigins.recordRegistration(connection, after.isRegistrationOpen(), actor);
         }

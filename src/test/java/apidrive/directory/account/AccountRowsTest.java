@@ -202,8 +202,8 @@ class AccountRowsTest {
                 INSERT INTO directory.account (name, display_name, is_group, is_administrator)
                 SELECT n, n, false, false FROM generate_series(2, 100000) AS n""");
 
-        assertThatThrownBy(() -> accounts.create(person("eve"), new Audit.Actor(Subjects.EVERYBODY, CLIENT)))
-                .matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> runner.run(connection -> Accounts.register(connection, person("eve"), CLIENT)))
+                .matches(FORBIDDEN::matches).hasMessageContaining("too many accounts");
         assertThat(accounts.create(person("bob"), ADMIN).name()).isEqualTo("bob");
     }
 
