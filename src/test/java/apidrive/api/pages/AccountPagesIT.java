@@ -389,6 +389,31 @@ class AccountPagesIT {
     }
 
     @Test
+    void the_review_shows_how_an_intruder_has_opened_the_drive() {
+        try (TestNode other = TestNode.start()) {  // without settings that fix the policy
+            TestClient admin = administrator(other);
+            TestClient robbed = TestAccounts.invite(admin, "yara");
+            admin.ok("PUT", "/api/admin/accounts/yara", "IsAdministrator", true);
+            admin.ok("PUT", "/api/admin/policy", "PublicAccess", "read");
+            robbed.ok("PUT", "/api/admin/policy", "PublicAccess", "write", "Registration", true);
+            admin.signedOut().ok("POST", "/api/drive/registration", "Name", "zeno", "Password", PASSWORD);
+            admin.signedOut().ok("POST", "/api/drive/password-link", "Password", PASSWORD,
+                    "Token", TestAccounts.tokenOf(admin.ok("POST", "/api/admin/accounts/yara/password-link")));
+            browser.clearLogsAndOpen(other.uri("/account/#review"));
+            signIn("yara");
+            List.of("Open registration", "Anybody can store and read public files", "Account zeno",
+                    "Registration was opened with the password").forEach(browser::awaitText);
+            browser.assertFitsAndIsAccessible("account-review-policy");
+
+            browser.click("Keep: Open registration");
+
+            browser.await("open registration",
+                    () -> admin.read("/api/admin/policy").contains("\"Registration\":true"));
+            open("/account/");
+        }
+    }
+
+    @Test
     void a_link_opens_a_folder_after_its_password() {
         URI link = link("'Path': 'Plans/', 'Password': '" + PASSWORD + "'");
         browser.clearLogsAndOpen(link);
