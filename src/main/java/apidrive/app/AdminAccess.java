@@ -50,7 +50,8 @@ public final class AdminAccess {
                     .orElseThrow(() -> new IllegalStateException("There is no master key in "
                     + config.access().masterKeyFile() + ". Run this command on a full node, with its settings."));
             return new JoinTokens(node.directory().database(), config.network(), networkKey, masterKey)
-                    .create(url(config, node), isForStorage, new Audit.Actor("command line", null)).token().text();
+                    .create(url(config, node), isForStorage, new Audit.Actor(Audit.Actor.COMMAND_LINE, null))
+                    .token().text();
         });
     }
 

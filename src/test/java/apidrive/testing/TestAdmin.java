@@ -25,6 +25,12 @@ public final class TestAdmin {
         return new NodeSessions(new Database(node.database().runner())).createLink(AdminLink.LIFETIME).text();
     }
 
+    /** Returns a client for all paths, with the token that {@code admin-link --as-token} prints. */
+    public static TestClient commandLine(TestNode node) {
+        return TestClient.of(node)
+                .bearer(new NodeSessions(new Database(node.database().runner())).open().secret().text());
+    }
+
     public static Reply signIn(TestClient browser, String token) {
         return browser.json("POST", "/api/admin/session", "Token", token);
     }

@@ -72,6 +72,9 @@ public final class Audit {
      */
     public record Actor(String name, String client, Optional<UUID> account, Optional<UUID> session,
             Optional<UUID> credential, boolean isAdministrator) {
+        /** The name of an operator who uses the command line, or a token from it. */
+        public static final String COMMAND_LINE = "command line";
+
         /** An actor that has not signed in. */
         public Actor(String name, String client) {
             this(name, client, Optional.empty(), Optional.empty(), Optional.empty(), false);
@@ -94,6 +97,11 @@ public final class Audit {
         public boolean hasAccess(Connection connection) throws SQLException {
             return session.isEmpty() && credential.isEmpty() || Sql.first(connection, HAS_ACCESS, row -> true,
                     credential.orElse(null), session.orElse(null), account.orElse(null), isAdministrator).isPresent();
+        }
+
+        /** Whether this is an operator whose token or session only one node knows. */
+        public boolean isLocalOperator() {
+            return name.equals(COMMAND_LINE) && isAdministrator && session.isEmpty() && credential.isEmpty();
         }
 
         /** A token of the drive can have any name, so the name alone does not tell. */

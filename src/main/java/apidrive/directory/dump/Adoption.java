@@ -14,7 +14,7 @@ import apidrive.directory.sync.DataFingerprint;
 
 /** Makes a directory that has gone back in time the current one of its drive. */
 public final class Adoption {
-    private static final Audit.Actor COMMAND_LINE = new Audit.Actor("command line", null);
+    private static final Audit.Actor COMMAND_LINE = new Audit.Actor(Audit.Actor.COMMAND_LINE, null);
     /** More numbers than an epoch uses. Clients may still know the ids that were given out after the backup. */
     private static final long BIGINT_GAP = 1_000_000_000;
     private static final long INTEGER_GAP = 100_000;

@@ -71,7 +71,9 @@ public final class Origins {
                        COALESCE(credential.kind, CASE WHEN session.account IS NULL THEN 'link' ELSE 'provider' END),
                        COALESCE(credential.name, session.name)
                   FROM directory.session LEFT JOIN directory.credential ON credential.id = session.credential
-                 WHERE session.id = ?::uuid) AS used
+                 WHERE session.id = ?::uuid
+                 UNION ALL
+                SELECT NULL, 'link', ?::text WHERE ?) AS used
             RETURNING NOT EXISTS (SELECT FROM directory.account AS me WHERE me.account = ?::uuid AND NOT %s)"""
             .formatted(MANAGES);
     private static final String REPEAT_FOR_SHARES = """
@@ -132,7 +134,7 @@ public final class Origins {
     }
 
     /**
-     * Records that a client has created or changed a thing; does nothing if it sent no credential and has no session.
+     * Records that a client has created or changed a thing; does nothing if it has not signed in.
      * A slow request can outlast a reset, so this throws UNAUTHENTICATED if the credential or session has ended, and
      * FORBIDDEN if the account has lost its right.
      *
@@ -154,7 +156,7 @@ public final class Origins {
             throws SQLException {
         UUID session = actor.session().orElse(null);
         UUID credential = actor.credential().orElse(null);
-        if (session == null && credential == null) {
+        if (session == null && credential == null && !actor.isLocalOperator()) {
             return Optional.empty();
         }
         Optional<UUID> account = lockAccount(connection, actor);
@@ -168,7 +170,8 @@ public final class Origins {
                 .contains(true);
         boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
                 account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
-                credential, account.orElse(null), session, actor.account().orElse(null))
+                credential, account.orElse(null), session, actor.name(), actor.isLocalOperator(),
+                actor.account().orElse(null))
                 .orElseThrow(() -> UNAUTHENTICATED.because("your session or credential has ended; sign in again"));
         if (!isAllowed) {
             throw FORBIDDEN.because("you no longer have the right to do this");

@@ -150,14 +150,19 @@ public final class Suspension {
     private static final String IS_DISABLED = "SELECT FROM directory.account WHERE account = ? AND is_disabled";
     private static final String MARK_UNMANAGED = MARK.formatted("NOT " + Origins.MANAGES);
     private static final String DEMOTE = """
-            UPDATE directory.account SET is_administrator = false FROM directory.origin
-             WHERE is_administrator AND person = account.account AND kind = 'administrator'
-               AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
-               AND person <> ? AND person IS DISTINCT FROM ?::uuid
-            RETURNING person""";
+            UPDATE directory.account SET is_administrator = false
+             WHERE is_administrator AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
+               AND account <> ? AND account IS DISTINCT FROM ?::uuid
+            RETURNING account""";
     private static final String MARK_DEMOTED = """
             UPDATE directory.origin SET needs_review = true, account = NULL
              WHERE kind = 'administrator' AND person = ?""";
+    /** 1.0.0-rc.1 recorded no origin for a token from the command line. Its address is unknown. */
+    private static final String ADD_DEMOTED = """
+            INSERT INTO directory.origin (kind, target, actor, client, needs_review, credential_kind, credential_name,
+                                          created_at)
+            SELECT 'administrator', account, '%1$s', '0.0.0.0', true, 'link', '%1$s', created_at
+              FROM directory.account WHERE account = ?""".formatted(Audit.Actor.COMMAND_LINE);
     /** Goes by name, so it also works if an intruder has deleted the sponsor, which then inherits no origins. */
     private static final String MARK_LEFT_SHARES = """
             UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
@@ -220,7 +225,9 @@ public final class Suspension {
             demoted = Sql.rows(connection, DEMOTE, row -> row.getObject(1, UUID.class), account, account,
                     issuer.orElse(null));
             for (UUID appointee : demoted) {
-                Sql.run(connection, MARK_DEMOTED, appointee);
+                if (Sql.run(connection, MARK_DEMOTED, appointee) == 0) {
+                    Sql.run(connection, ADD_DEMOTED, appointee);
+                }
                 showRolesOf(connection, appointee);
                 suspend(connection, MARK_UNMANAGED, appointee);
                 Sql.run(connection, END_SESSIONS, appointee);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.secret.TokenText;
@@ -15,11 +16,8 @@ import jakarta.servlet.http.HttpServletRequest;
  * and the sessions that they open while the directory is away. Both work only on this node. Thread-safe.
  */
 public final class NodeSessions implements IdentitySource {
-    /** The name of the operator in the audit log. */
-    public static final String NAME = "command line";
-
     /** Names no session, because the directory would take one that it does not know for one that has ended. */
-    private static final Identity OPERATOR = new Identity(NAME, Optional.empty(), true);
+    private static final Identity OPERATOR = new Identity(Audit.Actor.COMMAND_LINE, Optional.empty(), true);
     private static final String INSERT = """
             INSERT INTO apidrive.admin_session (id, hash, is_link, ends_at) VALUES (?, ?, ?, now() + ?::interval)""";
     private static final String HASH =

@@ -54,6 +54,7 @@ import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestAccounts;
+import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestDesktop;
@@ -835,7 +836,26 @@ class ResetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"operator", "administrator"})
+    @ValueSource(booleans = {true, false})
+    void an_administrator_from_the_command_line_is_suspended_after_a_takeover(boolean hasOrigin) {
+        String name = "scripted-" + hasOrigin;
+        appoint(TestAdmin.commandLine(node), name);
+        if (!hasOrigin) {  // as 1.0.0-rc.1 has left it
+            database.execute("DELETE FROM directory.origin WHERE actor = 'command line'");
+        }
+        TestClient thief = use(tokenOf(
+                inviteAdministrator(name + "-robbed").ok("POST", "/api/admin/accounts/" + name + "/password-link")));
+
+        TestClient owner = reset(name + "-robbed");
+
+        thief.get("/api/admin/accounts").is(403);
+        owner.ok("POST", REVIEW + "/keep", "Ids",
+                ids(items(owner).stream().filter(item -> item.text("Name").orElse("").equals(name)).toList()));
+        thief.get("/api/admin/accounts").is(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"operator", "command-line", "administrator"})
     void a_folder_that_a_helper_fetches_from_a_thiefs_group_brings_no_working_link(String helper) {
         String name = "helped-by-" + helper;
         TestClient owner = invite(admin, name);
@@ -843,12 +863,16 @@ class ResetTest {
         String team = group(name + "-team", name + "-thief");
         thief.write(FILES + team + "/docs/file", "secret");
         String link = createLink(thief, team + "/docs/") + "/file";
-        TestClient mover = helper.equals("operator") ? admin : inviteAdministrator(name + "-helper");
+        TestClient mover = switch (helper) {
+            case "operator" -> admin;
+            case "command-line" -> TestAdmin.commandLine(node);
+            default -> inviteAdministrator(name + "-helper");
+        };
 
         mover.post(FILES + team + "/docs/?move=docs/&space=" + name).is(200);
 
         stranger.get(link).is(404);
-        (helper.equals("operator") ? owner : mover).ok("POST", REVIEW + "/keep", "Ids", database.texts("""
+        (helper.equals("administrator") ? mover : owner).ok("POST", REVIEW + "/keep", "Ids", database.texts("""
                 SELECT number FROM directory.origin JOIN directory.space USING (space)
                  WHERE name = ? AND needs_review""", name), "KeepsUrls", true);
         stranger.get(link).is(200);

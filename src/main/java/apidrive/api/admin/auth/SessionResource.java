@@ -83,7 +83,7 @@ public final class SessionResource {
         // Throttle per address, so that failures from other addresses cannot lock the administrators out.
         Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
                 () -> nodeSessions.consumeLink(token)
-                        ? Optional.of(sessions.openForOperator(NodeSessions.NAME, device))
+                        ? Optional.of(sessions.openForOperator(Audit.Actor.COMMAND_LINE, device))
                         : sessions.openWithToken(token, device));
         if (session.isEmpty()) {
             audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");
@@ -99,7 +99,7 @@ public final class SessionResource {
             throw UNAUTHENTICATED.because("without the directory, this server accepts only a new link from "
                     + "'apidrive admin-link'");
         }
-        audit.add(new Audit.Actor(NodeSessions.NAME, device.client()), "sign-in", "by link", Audit.DONE);
+        audit.add(new Audit.Actor(Audit.Actor.COMMAND_LINE, device.client()), "sign-in", "by link", Audit.DONE);
         return nodeSessions.open();
     }
 
