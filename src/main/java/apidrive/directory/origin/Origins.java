@@ -224,6 +224,7 @@ public final class Origins {
     /**
      * Makes a reset of the client's account, or its removal from a group, wait for this transaction. Call it before
      * changing an existing thing: a reset locks the account and then its things, and must not lose a deadlock.
+     * Under the lock of a space, check the client's right first: it can keep its own account locked for long.
      *
      * @return the account; for a token or link of the drive, that of its creator
      */

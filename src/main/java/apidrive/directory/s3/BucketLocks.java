@@ -59,9 +59,9 @@ public final class BucketLocks {
     public void set(String space, String name, Caller caller, Configuration configuration) {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
-            Origins.lockAccount(change.connection(), caller.actor());
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             LockRights.requireUnlimitedOwner(change.connection(), space, caller);
+            Origins.lockAccount(change.connection(), caller.actor());
             if (bucket.versioning() != Bucket.Versioning.ENABLED) {
                 throw BUCKET_STATE.because("object lock needs versioning; enable that first");
             }

@@ -42,8 +42,9 @@ public final class Lifecycles {
     public void set(String space, String name, Caller caller, List<LifecycleRule> rules) {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
-            Origins.lockAccount(change.connection(), caller.actor());
             LifecycleRows rows = ownRules(change.connection(), space, name, caller);
+            Origins.lockAccount(change.connection(), caller.actor());
+            caller.actor().requireAccess(change.connection());  // it may have waited for a reset
             boolean isUnchanged = rules.isEmpty() ? !rows.delete() : rules.equals(rows.all());
             if (isUnchanged) {
                 return;

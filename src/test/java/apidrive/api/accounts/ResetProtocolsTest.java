@@ -5,6 +5,7 @@ import static apidrive.legacy.cloudstrype.CloudstrypeRequests.postParts;
 import static apidrive.legacy.cloudstrype.CloudstrypeRequests.sendForm;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.createGroup;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
@@ -13,7 +14,9 @@ import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,6 +24,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URLEncoder;
 import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -35,6 +40,7 @@ import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.JoinToken;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -53,6 +59,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** What an intruder has begun or signed in any protocol must not work after a reset. */
 class ResetProtocolsTest {
@@ -200,6 +207,27 @@ class ResetProtocolsTest {
             assertThat(statusAfter(signedIn, LARGE)).endsWith(" 201");
         } finally {
             admin.ok("PUT", "/api/admin/policy", "PublicAccess", "write");
+        }
+    }
+
+    /** Its own reset can keep the account locked, and these requests hold the lock of the group's space. */
+    @Test
+    void a_viewer_is_refused_without_waiting_for_its_account() throws SQLException {
+        try (TestS3 s3 = TestS3.on(node, "viewer"); Connection slow = node.directory().owner().getConnection()) {
+            createGroup(admin, "viewed", "viewer:viewer");
+            admin.write(FILES + "viewed/box/file", "text");
+            try (S3Client viewer = s3.limitedClient("Space", "viewed")) {
+                slow.setAutoCommit(false);
+                Sql.run(slow, "SELECT FROM directory.account WHERE name = 'viewer' FOR NO KEY UPDATE");
+
+                assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+                    assertThatThrownBy(() -> viewer.deleteBucketLifecycle(request -> request.bucket("box")))
+                            .hasMessageContaining("Status Code: 403");
+                    assertThatThrownBy(() -> viewer.putObjectLockConfiguration(request -> request.bucket("box")
+                            .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled"))))
+                            .hasMessageContaining("Status Code: 403");
+                });
+            }
         }
     }
 
