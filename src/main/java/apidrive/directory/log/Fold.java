@@ -29,6 +29,7 @@ public final class Fold {
     private static final int BATCHES_OF_READER = 4;  // about a second; the job does the rest
     private static final Duration TIME_OF_READER = Duration.ofSeconds(5);  // a batch of long names takes more
     private static final Duration WAIT_OF_READER = Duration.ofSeconds(2);  // for the folds of others
+    private static final Duration WAIT_OF_RECIPIENT = Duration.ofMillis(750);
     private static final Duration POLL = Duration.ofMillis(5);  // plus a tenth of the time so far
     private static final int LOCK_CLASS = 0x666f6c64;  // "fold"; the locks of spaces have one key, and never collide
 
@@ -75,9 +76,25 @@ public final class Fold {
      * if the directory cannot write now: files must stay readable then. Checks no rights.
      */
     public static boolean catchUp(Database database, String space) {
+        return catchUp(database, space, WAIT_OF_READER, TIME_OF_READER);
+    }
+
+    /**
+     * Folds spaces like {@link #catchUp}, but begins no batch after 750 ms in all. It is for the spaces of received
+     * shares, which any account can give unasked and keep busy.
+     */
+    public static boolean catchUpBriefly(Database database, List<String> spaces) {
+        long start = System.nanoTime();
+        return spaces.stream().allMatch(space -> {
+            Duration left = WAIT_OF_RECIPIENT.minusNanos(System.nanoTime() - start);
+            return catchUp(database, space, left, left);
+        });
+    }
+
+    private static boolean catchUp(Database database, String space, Duration maxWait, Duration maxTime) {
         Optional<Integer> waiting = database.first(IF_WAITING, row -> row.getInt(1), space);
         try {
-            return waiting.isEmpty() || runAsReader(database, waiting.get());
+            return waiting.isEmpty() || runAsReader(database, waiting.get(), maxWait, maxTime);
         } catch (SqlFailure | ProblemException e) {
             LOG.debug("a reader could not fold the log space={}", waiting.get(), e);
             return false;
@@ -88,17 +105,17 @@ public final class Fold {
      * Waits for another fold without a connection. An account can share a folder with all others, and keep the folds
      * of its space slow, so their apps could otherwise occupy all connections.
      */
-    private static boolean runAsReader(Database database, int space) {
+    private static boolean runAsReader(Database database, int space, Duration maxWait, Duration maxTime) {
         long start = System.nanoTime();
         int batches = 0;
-        while (batches < BATCHES_OF_READER && System.nanoTime() - start < TIME_OF_READER.toNanos()) {
+        while (batches < BATCHES_OF_READER && System.nanoTime() - start < maxTime.toNanos()) {
             Optional<Boolean> isCurrent = database.inTransactionByIndex(connection -> tryRun(connection, space));
             Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
             if (isCurrent.orElse(false)) {
                 return true;
             } else if (isCurrent.isPresent()) {
                 batches++;
-            } else if (elapsed.compareTo(WAIT_OF_READER) > 0 || !Threads.sleep(POLL.plus(elapsed.dividedBy(10)))) {
+            } else if (elapsed.compareTo(maxWait) > 0 || !Threads.sleep(POLL.plus(elapsed.dividedBy(10)))) {
                 break;
             }
         }

@@ -65,7 +65,7 @@ final class Mounts {
         if (first.spacesBehind.isEmpty()) {
             return first;
         }
-        boolean isCurrent = first.spacesBehind.stream().allMatch(space -> Fold.catchUp(database, space));
+        boolean isCurrent = first.catchUp();
         Mounts second = new Mounts(database, caller);
         if (isCurrent) {
             second.spacesBehind.clear();  // what has changed since then may be missing
@@ -102,6 +102,14 @@ final class Mounts {
             }
         }
         return new FolderTotal(bytes, files, tag.hash().asLong()).withNewTagUnless(isCurrent());
+    }
+
+    /** Folds the spaces that are behind, the person's own and its groups first. Returns whether all are current. */
+    private boolean catchUp() {
+        List<String> own = all.stream().filter(mount -> mount.kind() != Mount.Kind.SHARE).map(Mount::space)
+                .filter(spacesBehind::contains).toList();
+        List<String> foreign = spacesBehind.stream().filter(space -> !own.contains(space)).toList();
+        return own.stream().allMatch(space -> Fold.catchUp(database, space)) && Fold.catchUpBriefly(database, foreign);
     }
 
     private void add(ResultSet row) throws SQLException {

@@ -96,14 +96,28 @@ class FoldTest {
     }
 
     @Test
+    void a_recipient_begins_no_further_batch_after_a_slow_one() {
+        database.update("INSERT INTO directory.changed_entry (space, entry) SELECT space, 1 FROM directory.space");
+        delayBatches(1);
+
+        assertThat(Fold.catchUpBriefly(runner, List.of("ada", "public"))).isFalse();
+        assertThat(Fold.catchUpBriefly(runner, List.of("ada"))).isTrue();
+    }
+
+    @Test
     void a_reader_leaves_a_slow_batch_to_the_job() {
         database.update("INSERT INTO directory.changed_entry (space, entry) VALUES (?, 1)", space);
-        database.execute("""
-                CREATE FUNCTION directory.slow() RETURNS trigger LANGUAGE plpgsql
-                    AS 'BEGIN PERFORM pg_sleep(20); RETURN NULL; END';
-                CREATE TRIGGER slow BEFORE DELETE ON directory.changed_entry EXECUTE FUNCTION directory.slow()""");
+        delayBatches(20);
 
         assertThat(Fold.catchUp(runner, "ada")).isFalse();
+    }
+
+    private void delayBatches(int seconds) {
+        database.execute("""
+                CREATE FUNCTION directory.slow() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN PERFORM pg_sleep(%d); RETURN NULL; END';
+                CREATE TRIGGER slow BEFORE DELETE ON directory.changed_entry EXECUTE FUNCTION directory.slow()"""
+                .formatted(seconds));
     }
 
     @Test
