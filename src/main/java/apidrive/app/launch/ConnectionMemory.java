@@ -25,7 +25,7 @@ final class ConnectionMemory {
 
     /** An open connection. */
     interface Connection {
-        /** Equal for all connections from one IPv4 address or IPv6 /64. */
+        /** Equal for all connections from one IPv4 address or IPv6 /56. */
         String address();
 
         /** The time since the last byte in either direction. */

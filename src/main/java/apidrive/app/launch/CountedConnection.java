@@ -55,10 +55,10 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
         this.socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
     }
 
-    /** Returns the IPv4 address or IPv6 /64 of the client; empty if the connection has ended. */
+    /** Returns the IPv4 address or IPv6 /56 of the client; empty if the connection has ended. */
     static String addressOf(EndPoint endPoint) {
         return endPoint.getRemoteSocketAddress() instanceof InetSocketAddress client
-                ? ClientNetwork.of(client.getAddress()) : "";
+                ? ClientNetwork.site(client.getAddress()) : "";
     }
 
     /** Counts heap that the TLS layer holds for this connection; a negative number frees it. */

@@ -46,7 +46,7 @@ final class FairConnector extends ServerConnector {
             @Override
             public void accept(SelectableChannel channel) {
                 FairQueue.Ticket ticket =
-                        queue.enter(ClientNetwork.of(((SocketChannel) channel).socket().getInetAddress()));
+                        queue.enter(ClientNetwork.site(((SocketChannel) channel).socket().getInetAddress()));
                 ticket.admitted().thenAccept(isAdmitted -> {
                     if (isAdmitted) {
                         accept(channel, ticket);

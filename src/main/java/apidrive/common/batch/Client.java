@@ -83,7 +83,7 @@ public interface Client {
         }
     }
 
-    /** The address; for IPv6 its /64 network. */
+    /** The address; for IPv6 its /56 network. */
     String address();
 
     /**

@@ -79,7 +79,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             throws IOException {
         this.shared = shared;
         this.row = row;
-        this.address = ClientAddressResolver.client(shared.addresses(), request);
+        this.address = ClientAddressResolver.site(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
         this.isFromProxy = shared.addresses().isProxy(request.getRemoteAddr());

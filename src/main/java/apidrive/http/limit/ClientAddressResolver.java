@@ -20,6 +20,11 @@ public final class ClientAddressResolver {
         return addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
     }
 
+    /** Returns the {@link ClientAddresses#site} of the client. */
+    public static String site(ClientAddresses addresses, HttpServletRequest request) {
+        return addresses.site(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
+    }
+
     /** Whether the request came from this machine, and has no header that proxies add. */
     public static boolean isLocal(HttpServletRequest request) {
         return ClientAddresses.isLoopback(request.getRemoteAddr())

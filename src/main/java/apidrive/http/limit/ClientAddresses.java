@@ -25,6 +25,15 @@ public final class ClientAddresses {
      * @param forwardedFor the values of X-Forwarded-For in order; each may list several addresses, the nearest last
      */
     public String client(String remote, List<String> forwardedFor) {
+        return ClientNetwork.of(find(remote, forwardedFor));
+    }
+
+    /** Returns the {@link ClientNetwork#site} of the {@link #client}. */
+    public String site(String remote, List<String> forwardedFor) {
+        return ClientNetwork.site(find(remote, forwardedFor));
+    }
+
+    private InetAddress find(String remote, List<String> forwardedFor) {
         InetAddress nearest = AddressRange.address(withoutScope(remote)).orElse(InetAddress.getLoopbackAddress());
         List<String> hops = hops(forwardedFor);
         for (int i = hops.size() - 1; i >= Math.max(0, hops.size() - MAX_HOPS) && isTrusted(nearest); i--) {
@@ -34,7 +43,7 @@ public final class ClientAddresses {
             }
             nearest = before.get();
         }
-        return ClientNetwork.of(nearest);
+        return nearest;
     }
 
     /** Returns whether this literal address is a trusted proxy. */

@@ -31,9 +31,9 @@ final class HandshakeLimit {
 
     /** Counts the socket until {@link #release}. Aborting it also interrupts {@code task}, which frees its thread. */
     synchronized void add(Socket socket, Future<?> task) {
-        String network = ClientNetwork.of(socket.getInetAddress());
-        List<Socket> ofAddress =
-                tasks.keySet().stream().filter(one -> ClientNetwork.of(one.getInetAddress()).equals(network)).toList();
+        String network = ClientNetwork.site(socket.getInetAddress());
+        List<Socket> ofAddress = tasks.keySet().stream()
+                .filter(one -> ClientNetwork.site(one.getInetAddress()).equals(network)).toList();
         if (ofAddress.size() >= MAX_PER_ADDRESS) {
             abort(ofAddress.get(0));
         } else if (tasks.size() >= MAX_TOTAL) {
@@ -47,12 +47,12 @@ final class HandshakeLimit {
      * exchange, so an address whose handshakes or connections fail may begin only a few each second.
      */
     boolean awaitTls(InetAddress address, Duration maxWait) {
-        RateLimiter rate = slowedDown.getIfPresent(ClientNetwork.of(address));
+        RateLimiter rate = slowedDown.getIfPresent(ClientNetwork.site(address));
         return rate == null || Threads.await(maxWait, POLL, rate::tryAcquire);
     }
 
     void noteFailure(InetAddress address) {
-        slowedDown.asMap().compute(ClientNetwork.of(address),
+        slowedDown.asMap().compute(ClientNetwork.site(address),
                 (network, rate) -> rate == null ? RateLimiter.create(TLS_PER_SECOND) : rate);
     }
 

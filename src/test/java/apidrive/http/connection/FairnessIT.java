@@ -272,7 +272,9 @@ class FairnessIT {
     @Test
     void an_address_behind_a_proxy_cannot_queue_requests_on_all_connections() throws Exception {
         try (Connection lock = lock(LOCK_SPACE)) {
-            flood(800, "192.0.2.8", eve, number -> "MKCOL /dav/eve/queued" + number, "");
+            for (String subnet : List.of("100", "1ff")) {  // one IPv6 /56 counts as one address
+                flood(400, "2001:db8:0:" + subnet + "::1", eve, number -> "MKCOL /dav/eve/q" + subnet + number, "");
+            }
             await().atMost(Duration.ofSeconds(45)).until(this::hasAnyAnswer);  // before the waits for the lock end
 
             signInListAndUpload(HOME);

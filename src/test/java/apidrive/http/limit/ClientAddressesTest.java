@@ -30,6 +30,13 @@ class ClientAddressesTest {
         assertThat(direct.client("2001:db8:1:3::1", List.of())).isNotEqualTo(network);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2001:db8:1:2ff::1, 2001:db8:1:200::/56", "2001:db8:1:ff::1, 2001:db8:1::/56",
+        "192.0.2.1, 192.0.2.1/32"})
+    void a_site_has_one_ipv4_address_or_a_56_bit_prefix(String address, String site) {
+        assertThat(proxied.site("10.0.0.1", List.of(address))).isEqualTo(site);
+    }
+
     @Test
     void the_client_is_the_nearest_untrusted_address() {
         assertThat(proxied.client("10.0.0.1", List.of("198.51.100.7, 192.0.2.1, 10.9.9.9"))).isEqualTo("192.0.2.1/32");
