@@ -340,7 +340,6 @@ class DeletedDataTest {
 
     @Test
     void the_running_uploads_of_an_account_share_its_quota() throws Exception {
-        TestClient kim = account("kim", 20 * MIB);
         CompletableFuture<Void> end = new CompletableFuture<>();
         InputStream slow = new SequenceInputStream(new ByteArrayInputStream(new byte[19 * MIB]), new InputStream() {
             @Override
@@ -349,19 +348,22 @@ class DeletedDataTest {
                 return -1;
             }
         });
-        CompletableFuture<Reply> first = CompletableFuture.supplyAsync(() -> kim.stream("PUT", FILES + "kim/a", slow));
-        try {
-            await().until(() -> node.database().number(
-                    "SELECT COALESCE(max(count), 0) FROM (SELECT count(*) FROM apidrive.pin GROUP BY pin) AS pins")
-                    >= 18 * MIB / Chunk.MAX_BYTES);
+        try (TestNode large = TestNode.start(Map.of("slots", "16384"))) {  // a drive short of room refuses both
+            TestClient kim = TestAccounts.invite(TestAccounts.administrator(large), "kim");
+            TestAdmin.adminSession(large).ok("PUT", "spaces/kim", "Quota", 20 * MIB);
+            CompletableFuture<Reply> first =
+                    CompletableFuture.supplyAsync(() -> kim.stream("PUT", FILES + "kim/a", slow));
+            await().until(() ->
+                    large.database().number("SELECT count(*) FROM apidrive.pin") >= 18 * MIB / Chunk.MAX_BYTES);
 
-            kim.put(FILES + "kim/b", new byte[18 * MIB + 1]).is(507);
+            Reply second = kim.put(FILES + "kim/b", new byte[18 * MIB + 1]);
+            end.complete(null);
+
+            assertThat(second.is(507).text()).contains("running uploads");
+            first.get().is(201);
         } finally {
             end.complete(null);
         }
-
-        first.get().is(201);
-        kim.delete(FILES + "kim/a").is(204);
     }
 
     @Test
