@@ -134,7 +134,7 @@ final class DriveModule implements AutoCloseable {
         Function<Database, Directory> directoryOn = tables -> new Directory(tables,
                 () -> context.directory().connection().identity().id(), context.clock(),
                 config.directory().restoreWindow(), network::requireUniqueIdentity,
-                new ChangeLimits(objects.owners()));
+                new ChangeLimits(objects.owners().limits()));
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity =
@@ -143,7 +143,8 @@ final class DriveModule implements AutoCloseable {
                 config.chunks().slots() * Chunk.MAX_BYTES);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
-                new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp,
+                new StagedObjects(directory, database), objects.owners().limits(), objects.owners().accessChecks(),
+                context.directory().connection()::isUp,
                 new AdministratorReads(database, context.clock()), new Activity(database),
                 new Rewinds(directory, database), inline);
         this.drives = new Drives(services, traffic.rateLimit());

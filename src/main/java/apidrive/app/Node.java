@@ -135,7 +135,7 @@ public final class Node implements AutoCloseable {
         this.owners = new OwnerModule(context, chunks.service(), network, policy.policies(), traffic.limits());
         this.leases = new ClientLeases(replication.chunks(), owners.limits(), access.authenticator());
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator(),
-                owners.limits());
+                owners);
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
         this.stores = new StoreModule(context, access, network);
         this.pieces = new PieceModule(context, storage, stores, access);
@@ -334,7 +334,7 @@ public final class Node implements AutoCloseable {
             all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), traffic.metrics()));
         }
         all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));
-        all.add(new AccessCheckFilter(owners.limits().accessChecks(), context.directoryDatabase()));
+        all.add(new AccessCheckFilter(owners.accessChecks(), context.directoryDatabase()));
         all.add(protocols);
         all.add(new PageFilter(policy.policies()));
         all.add(new AccessFilter(access.authenticator(), context.directory().connection(), traffic.metrics()));

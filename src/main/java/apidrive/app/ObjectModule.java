@@ -31,7 +31,6 @@ import apidrive.http.download.ObjectResponder;
 import apidrive.object.ObjectCleanupJob;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
-import apidrive.object.owner.OwnerLimits;
 import apidrive.object.read.ChunkSource;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.ObjectReader;
@@ -58,10 +57,10 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectResponder responder;
     private final List<Object> resources;
     private final Job cleanup;
-    private final OwnerLimits owners;
+    private final OwnerModule owners;
 
     ObjectModule(NodeContext context, ReplicatedChunks chunks, MembershipModule membership, ClientTraffic traffic,
-            Authenticator authenticator, OwnerLimits owners) {
+            Authenticator authenticator, OwnerModule owners) {
         this.owners = owners;
         NodeConfig config = context.config();
         Database database = context.directoryDatabase();
@@ -83,14 +82,14 @@ final class ObjectModule implements AutoCloseable {
         this.pinner = new ObjectPinner(chunks, limits.maxBytes());
         Uploads uploads = new Uploads(database, chunks, directory,
                 new UploadAppend.LeafSource(chunks, READ_AHEAD, fetchPool), clock,
-                uploadLimit, owners, limits.maxBytes(), limits.uploadLifetime());
+                uploadLimit, owners.limits(), owners.accessChecks(), limits.maxBytes(), limits.uploadLifetime());
         JobLock lock = context.jobLock();
         this.cleanup =
                 lock.guard(new ObjectCleanupJob(lock.database(), new ObjectPins(lock.database(), directory, clock)));
         this.responder = new ObjectResponder(downloadLimit);
         this.resources =
                 List.of(new ObjectResource(writer, reader, pins, peers, chunks, responder,
-                traffic.rateLimit(), traffic.addresses(), authenticator, owners),
+                traffic.rateLimit(), traffic.addresses(), authenticator, owners.limits()),
                 new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
     }
 
@@ -99,7 +98,7 @@ final class ObjectModule implements AutoCloseable {
         return resources;
     }
 
-    OwnerLimits owners() {
+    OwnerModule owners() {
         return owners;
     }
 

@@ -18,6 +18,7 @@ import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.owner.StrangersRemoval;
 import apidrive.directory.policy.Policies;
 import apidrive.http.limit.ClientLimits;
+import apidrive.object.owner.AccessCheckJob;
 import apidrive.object.owner.DeletedDataJob;
 import apidrive.object.owner.OverQuotaJob;
 import apidrive.object.owner.OwnerCountJob;
@@ -35,6 +36,7 @@ final class OwnerModule {
     private final DeletedDataJob deleted;
     private final OverQuotaJob overQuota;
     private final OwnerLimits limits;
+    private final AccessCheckJob accessChecks;
     private volatile long capacity;
 
     OwnerModule(NodeContext context, ChunkService chunks, MembershipModule membership, Policies policies,
@@ -52,10 +54,15 @@ final class OwnerModule {
         this.deleted = new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network);
         this.overQuota = new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, network);
         this.limits = new OwnerLimits(share, leases, usage, deleted, overQuota, isDirectoryUp);
+        this.accessChecks = new AccessCheckJob(isDirectoryUp);
     }
 
     OwnerLimits limits() {
         return limits;
+    }
+
+    AccessCheckJob accessChecks() {
+        return accessChecks;
     }
 
     List<PeerRoute> routes() {
@@ -79,6 +86,6 @@ final class OwnerModule {
         jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
         jobs.start(deleted);
         jobs.start(overQuota);
-        jobs.start(limits.accessChecks());
+        jobs.start(accessChecks);
     }
 }

@@ -19,6 +19,7 @@ import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.Destination;
+import apidrive.object.owner.AccessCheckJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
@@ -29,8 +30,8 @@ import apidrive.piece.PieceReader;
 /** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
-        OwnerLimits owners, BooleanSupplier isDirectoryUp, AdministratorReads reads, Activity activity,
-        Rewinds rewinds, InlineUsageJob inline) {
+        OwnerLimits owners, AccessCheckJob accessChecks, BooleanSupplier isDirectoryUp, AdministratorReads reads,
+        Activity activity, Rewinds rewinds, InlineUsageJob inline) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
                 () -> directory.requirePut(path, caller, Precondition.NONE),

@@ -56,7 +56,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
     <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
-        try (AccessCheckJob.Watch watch = services.owners().accessChecks().watch(destination.access())) {
+        try (AccessCheckJob.Watch watch = services.accessChecks().watch(destination.access())) {
             // A caller that may only add files would fail the check once its own file exists.
             return receive(destination.beforeCommit(watch::close), upload, mayBeInline);
         }

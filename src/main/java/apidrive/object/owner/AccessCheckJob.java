@@ -53,7 +53,7 @@ public final class AccessCheckJob implements Job {
     private final Set<Watch> running = ConcurrentHashMap.newKeySet();
     private final BooleanSupplier isDirectoryUp;
 
-    AccessCheckJob(BooleanSupplier isDirectoryUp) {
+    public AccessCheckJob(BooleanSupplier isDirectoryUp) {
         this.isDirectoryUp = isDirectoryUp;
     }
 

@@ -40,7 +40,6 @@ public final class OwnerLimits {
     private final DeletedDataJob deleted;
     private final OverQuotaJob overQuota;
     private final Balances balances;
-    private final AccessCheckJob accessChecks;
     private final Meter meter = new Meter();
     private final AtomicBoolean wasAsked = new AtomicBoolean();
     private final Object counting = new Object();
@@ -52,11 +51,6 @@ public final class OwnerLimits {
         this.deleted = deleted;
         this.overQuota = overQuota;
         this.balances = new Balances(usage, isDirectoryUp);
-        this.accessChecks = new AccessCheckJob(isDirectoryUp);
-    }
-
-    public AccessCheckJob accessChecks() {
-        return accessChecks;
     }
 
     /**

@@ -70,6 +70,7 @@ public final class Uploads {
     private final InstantSource clock;
     private final Bulkhead bulkhead;
     private final OwnerLimits limits;
+    private final AccessCheckJob accessChecks;
     private final long maxBytes;
     private final Duration lifetime;
     /** The request that is writing to each upload through this process. */
@@ -84,7 +85,7 @@ public final class Uploads {
      */
     public Uploads(Database database, ReplicatedChunks chunks, Supplier<NodeId> directory,
             UploadAppend.LeafSource leafSource, InstantSource clock, Bulkhead bulkhead, OwnerLimits limits,
-            long maxBytes, Duration lifetime) {
+            AccessCheckJob accessChecks, long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.directory = directory;
@@ -92,6 +93,7 @@ public final class Uploads {
         this.clock = clock;
         this.bulkhead = bulkhead;
         this.limits = limits;
+        this.accessChecks = accessChecks;
         this.maxBytes = maxBytes;
         this.lifetime = lifetime;
     }
@@ -171,7 +173,7 @@ public final class Uploads {
                 }
                 ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
                         claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
-                AccessCheckJob.Watch watch = limits.accessChecks().watch(() -> table.requireCurrent(claim));
+                AccessCheckJob.Watch watch = accessChecks.watch(() -> table.requireCurrent(claim));
                 try (watch; Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
                     return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
                             clock, this::expiry, contentKey(secret, before))
