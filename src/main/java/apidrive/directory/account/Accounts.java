@@ -48,6 +48,7 @@ public final class Accounts {
             FROM directory.account AS found
             """;
     private static final String ALL = SELECT + "WHERE name > ? ORDER BY name LIMIT ?";
+    private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
     private static final String BY_NAME = SELECT + "WHERE name = ?";
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
@@ -171,6 +172,9 @@ public final class Accounts {
         }
         Account account = create(connection, draft, new Audit.Actor(Subjects.EVERYBODY, client));
         PolicyOrigins.recordRegistered(connection, account.id(), client);
+        if (Audit.wasDeletedLately(connection, account.name())) {  // others may still send files to its paths
+            throw NAME_TAKEN.because("the name '" + account.name() + "' was in use lately; choose another");
+        }
         return account;
     }
 
@@ -340,8 +344,17 @@ public final class Accounts {
 
     /** Whether a name is neither reserved nor in use, and was not deleted in the last 30 days. */
     public boolean mayRegister(String name) {
-        return !isReserved(name) && findByName(name).isEmpty()
-                && !database.autocommit(connection -> Audit.wasDeletedLately(connection, name));
+        return database.autocommit(connection -> mayRegister(connection, name));
+    }
+
+    static boolean mayRegister(Connection connection, String name) throws SQLException {
+        // In this order, so that a deletion between the two queries is seen.
+        return isFree(connection, name) && !Audit.wasDeletedLately(connection, name);
+    }
+
+    /** Whether a name is neither reserved nor in use. */
+    public static boolean isFree(Connection connection, String name) throws SQLException {
+        return !isReserved(name) && Sql.first(connection, IS_TAKEN, row -> true, name).isEmpty();
     }
 
     /** Returns an account or group in the caller's transaction. Throws NOT_FOUND. */

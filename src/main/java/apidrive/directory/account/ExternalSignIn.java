@@ -20,7 +20,6 @@ import apidrive.common.sql.Sql;
 public final class ExternalSignIn {
     private static final int MAX_NAME_LENGTH = 56;  // leaves room for a number
     private static final int MAX_DISPLAY_LENGTH = 64;
-    private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
     private static final String IS_RESET_SINCE = "SELECT FROM directory.account WHERE account = ? AND reset_at > ?";
@@ -109,19 +108,13 @@ public final class ExternalSignIn {
         return Accounts.get(connection, name);
     }
 
-    /** Whether a new account or group can have this name. */
-    public static boolean isFree(Connection connection, String name) throws SQLException {
-        return !Accounts.isReserved(name) && Sql.first(connection, IS_TAKEN, row -> true, name).isEmpty();
-    }
-
     /**
      * Returns a name of at most 56 characters, with a number after it if it is in use, or was in the last 30 days. An
      * intruder could otherwise replace the robbed account with one of their own, whose link no reset removes.
      */
     public static String freeName(Connection connection, String wanted) throws SQLException {
         String name = wanted;
-        // In this order, so that a deletion between the two queries is seen.
-        for (int number = 2; !isFree(connection, name) || Audit.wasDeletedLately(connection, name); number++) {
+        for (int number = 2; !Accounts.mayRegister(connection, name); number++) {
             name = wanted + number;
         }
         return name;

@@ -2,7 +2,6 @@ package apidrive.directory.account;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.NAME_TAKEN;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import static apidrive.directory.account.PasswordCheck.MAX_LENGTH;
 import static apidrive.directory.account.PasswordCheck.hash;
@@ -92,13 +91,8 @@ public final class Passwords {
         requireStrong(password, draft.name(), draft.displayName().orElse(""));
         throttle.countRegistration(device.client());
         String hash = hash(password);
-        return database.inTransaction(connection -> {
-            Account account = Accounts.register(connection, draft, device.client());
-            if (Audit.wasDeletedLately(connection, account.name())) {  // others may still send files to its paths
-                throw NAME_TAKEN.because("the name '" + account.name() + "' was in use lately; choose another");
-            }
-            return open(connection, account, hash, device);
-        });
+        return database.inTransaction(connection ->
+                open(connection, Accounts.register(connection, draft, device.client()), hash, device));
     }
 
     /** Creates an account with a password that an administrator chose. Throws NAME_TAKEN. */

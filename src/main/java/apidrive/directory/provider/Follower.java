@@ -150,7 +150,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         Sql.each(connection, KNOWN, row -> unknown.remove(row.getString(1)), kind(), array("text", groups));
         for (String group : unknown) {
             Optional<String> name = Names.ofGroup(group).filter(any -> provider.groups().creates(group));
-            if (name.isPresent() && ExternalSignIn.isFree(connection, name.get()) && hasRoomForGroup()) {
+            if (name.isPresent() && Accounts.isFree(connection, name.get()) && hasRoomForGroup()) {
                 Sql.run(connection, MAP, kind(), group, createGroup(name.get(), group).id());
             }
         }

@@ -14,7 +14,6 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.PriorityTransaction;
 
 /** Lets administrators map the groups of a provider to those of the drive. Thread-safe. */
@@ -85,7 +84,7 @@ public final class ProviderGroups {
     }
 
     private static UUID findOrCreate(Connection connection, String name, Audit.Actor actor) throws SQLException {
-        Account group = ExternalSignIn.isFree(connection, Account.label(name))
+        Account group = Accounts.isFree(connection, Account.label(name))
                 ? Accounts.create(connection, new Accounts.Draft(name, Optional.empty(), true, false,
                         Optional.empty()), actor)
                 : Accounts.get(connection, name);
