@@ -33,9 +33,23 @@ public final class TestAccounts {
 
     /** Invites a person, who chooses {@link #PASSWORD}; returns a client with the session of the person's browser. */
     public static TestClient invite(TestClient administrator, String name) {
-        String token = tokenOf(administrator.ok("POST", "/api/admin/accounts", "Name", name));
-        TestClient person = administrator.signedOut();
-        return person.session(person.json("POST", "/api/drive/password-link", "Token", token, "Password", PASSWORD));
+        return follow(administrator.ok("POST", "/api/admin/accounts", "Name", name), administrator);
+    }
+
+    /** Like {@link #invite}, for a person who is an administrator from the start. */
+    public static TestClient appoint(TestClient sponsor, String name) {
+        return follow(sponsor.ok("POST", "/api/admin/accounts", "Name", name, "IsAdministrator", true), sponsor);
+    }
+
+    /** Resets an account with a password link; returns a client with the new session of its owner. */
+    public static TestClient reset(TestClient administrator, String name) {
+        return follow(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"), administrator);
+    }
+
+    private static TestClient follow(Document link, TestClient sender) {
+        TestClient person = sender.signedOut();
+        return person.session(
+                person.json("POST", "/api/drive/password-link", "Token", tokenOf(link), "Password", PASSWORD));
     }
 
     /** Returns the token in an invitation or reset link. */

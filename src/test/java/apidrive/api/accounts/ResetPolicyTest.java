@@ -2,8 +2,9 @@ package apidrive.api.accounts;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appoint;
 import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestAccounts.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,11 +53,11 @@ class ResetPolicyTest {
 
     @Test
     void a_reset_closes_the_drive_again_until_the_changes_are_kept() {
-        TestClient robbed = inviteAdministrator("ada");
+        TestClient robbed = appoint(operator, "ada");
         robbed.ok("PUT", POLICY, "PublicAccess", "read", "Registration", true);
         robbed.ok("PUT", POLICY, "PublicAccess", "write");
 
-        TestClient owner = reset("ada");
+        TestClient owner = reset(operator, "ada");
 
         assertThat(register("late")).isEqualTo(403);
         assertThat(accessAndRegistration()).containsExactly("none", false);
@@ -66,10 +67,10 @@ class ResetPolicyTest {
 
     @Test
     void a_colleague_who_saves_or_narrows_the_policy_hides_nothing() {
-        inviteAdministrator("bea").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
+        appoint(operator, "bea").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
         operator.ok("PUT", POLICY, "PublicAccess", "read", "Registration", true, "MaxLinkDays", 7);
 
-        TestClient owner = reset("bea");
+        TestClient owner = reset(operator, "bea");
 
         assertThat(accessAndRegistration()).containsExactly("none", false);
         owner.ok("POST", REVIEW + "/keep", "IsAll", true);
@@ -78,12 +79,12 @@ class ResetPolicyTest {
 
     @Test
     void an_appointed_administrator_hides_nothing_and_a_removed_change_stays_undone() {
-        TestClient robbed = inviteAdministrator("cy");
+        TestClient robbed = appoint(operator, "cy");
         TestClient accomplice = invite(robbed, "accomplice");
         robbed.ok("PUT", "/api/admin/accounts/accomplice", "IsAdministrator", true);
         accomplice.ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
 
-        TestClient owner = reset("cy");
+        TestClient owner = reset(operator, "cy");
         owner.ok("POST", REVIEW + "/remove", "IsAll", true);
 
         assertThat(accessAndRegistration()).containsExactly("none", false);
@@ -92,12 +93,12 @@ class ResetPolicyTest {
 
     @Test
     void the_review_shows_an_account_that_registered_while_that_was_open_for_a_moment() {
-        TestClient robbed = inviteAdministrator("dan");
+        TestClient robbed = appoint(operator, "dan");
         robbed.ok("PUT", POLICY, "Registration", true);
         assertThat(register("sleeper")).isEqualTo(200);
         robbed.ok("PUT", POLICY, "Registration", false);
 
-        assertThat(reset("dan").read(REVIEW)).contains("\"sleeper\"").doesNotContain("\"settings\"");
+        assertThat(reset(operator, "dan").read(REVIEW)).contains("\"sleeper\"").doesNotContain("\"settings\"");
     }
 
     @Test
@@ -109,12 +110,12 @@ class ResetPolicyTest {
 
     @Test
     void a_drive_that_has_been_open_for_a_month_stays_open() {
-        inviteAdministrator("eve").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
+        appoint(operator, "eve").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
         directory.update("UPDATE directory.origin SET created_at = now() - interval '31 days'");
         PolicyOrigins.deleteOld(directory);
         assertThat(register("customer")).isEqualTo(200);
 
-        assertThat(reset("eve").read(REVIEW)).doesNotContain("customer");
+        assertThat(reset(operator, "eve").read(REVIEW)).doesNotContain("customer");
         assertThat(accessAndRegistration()).containsExactly("write", true);
     }
 
@@ -125,16 +126,5 @@ class ResetPolicyTest {
 
     private static int register(String name) {
         return stranger.json("POST", "/api/drive/registration", "Name", name, "Password", PASSWORD).status();
-    }
-
-    private static TestClient inviteAdministrator(String name) {
-        TestClient person = invite(operator, name);
-        operator.ok("PUT", "/api/admin/accounts/" + name, "IsAdministrator", true);
-        return person;
-    }
-
-    private static TestClient reset(String name) {
-        return stranger.session(stranger.json("POST", "/api/drive/password-link", "Password", PASSWORD + "!",
-                "Token", tokenOf(operator.ok("POST", "/api/admin/accounts/" + name + "/password-link"))));
     }
 }
