@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * <p>A payer's <i>excess</i> is its deleted bytes beyond its quota; an address has no quota. All excess together may
  * take a tenth of the free space. Beyond that, the payer with the most loses the restore window of its oldest
  * deletions. While deletions pause, its uploads are refused instead; while they lag, its uploads wait. Counting
- * deleted bytes against the quota was rejected: deleting would not make room for two days.
+ * deleted bytes against the quota was rejected: deleting would not make room for two days. When less than a quarter of
+ * the drive is free, a quota counts here as at most a quarter of what is free.
  *
  * <p>Released bytes take room on disk until PostgreSQL vacuums them. So a payer's uploads also wait while its releases
  * of the last minutes exceed its quota by more than a tenth of the free space, or while its history is that far
@@ -50,6 +51,7 @@ public final class DeletedDataJob implements Job {
     /** Releases of one account or address that are remembered: about 100 MB in the directory, and on each node. */
     private static final long MAX_PINS = 1_000_000;
     private static final int FREE_DIVISOR = 10;
+    private static final int SHORTAGE_DIVISOR = 4;
     private static final long MIN_UNVACUUMED = 64 << 20;  // bytes that a payer may have also on a full drive
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -72,15 +74,16 @@ public final class DeletedDataJob implements Job {
                         SELECT payer, 0, pins, NULL, directory.unvacuumed(bytes, now() - at)
                           FROM directory.release_count) AS deleted
                  GROUP BY payer)
-            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, has_too_many, NOT %2$s, lags,
+            SELECT payer, bytes, greatest(0, bytes - kept) AS excess, has_too_many, NOT %2$s, lags,
                    unvacuumed > COALESCE(quota, 0)
               FROM sums LEFT JOIN directory.space
                 ON name = CASE WHEN payer LIKE 'space %%' THEN substr(payer, 7) END
                 OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END,
                    LATERAL (SELECT pins >= greatest(%1$d, CASE WHEN payer LIKE 'space %%' THEN row_limit / 64 END))
-                   AS counted (has_too_many)
+                   AS counted (has_too_many),
+                   LATERAL (SELECT least(COALESCE(quota, 0), ?)) AS allowed (kept)
              WHERE (payer LIKE 'address %%' OR quota IS NOT NULL)
-               AND (greatest(bytes, unvacuumed) > COALESCE(quota, 0) OR has_too_many)
+               AND (bytes > kept OR unvacuumed > COALESCE(quota, 0) OR has_too_many)
              ORDER BY has_too_many DESC, excess DESC LIMIT %3$d"""
             .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
     /** Not the budget of the history, but an upper bound of it. */
@@ -156,9 +159,14 @@ public final class DeletedDataJob implements Job {
     private List<Payer> payers(Instant now) {
         return directory.rows(PAYERS, row -> new Payer(Owner.of(row.getString(1)), row.getLong(2), row.getLong(3),
                 row.getBoolean(4), row.getBoolean(5), row.getBoolean(6), row.getBoolean(7)),
-                now.minus(MAX_LAG), tolerance()).stream()
+                now.minus(MAX_LAG), tolerance(), maxKeptBytes()).stream()
                 .filter(payer -> !payer.owner().isStranger() || !share.isExempt(payer.owner()))
                 .sorted(Comparator.comparingLong(Payer::excess).reversed()).toList();
+    }
+
+    private long maxKeptBytes() {
+        Capacity room = capacity.get();
+        return room.free() < room.total() / SHORTAGE_DIVISOR ? room.free() / SHORTAGE_DIVISOR : Long.MAX_VALUE;
     }
 
     /** The bytes by which a payer may be ahead of the vacuum, or of the job that removes history. */

@@ -24,23 +24,28 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Leaves the last room of a drive to those who are within their quota. History, unfinished uploads and tiny files have
- * limits of their own, which add up to many quotas. So once half of the drive is used, a space may exceed its quota
- * with all of them only by as much as is still free. It runs on each node. Thread-safe.
+ * limits of their own, which add up to many quotas. So once half of the drive is used, all spaces together may exceed
+ * their quotas only by as much as is still free: one client can write to many. Beyond that, each may exceed its quota
+ * only by a twentieth of what is free. It runs on each node. Thread-safe.
  */
 public final class OverQuotaJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(OverQuotaJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** A tiny file counts about 1 KB of rows in the directory, and its two chunks take 4 KB of slots. */
     private static final int ROOM_PER_ROW_BYTE = 4;
+    private static final int FREE_DIVISOR = 20;
     private static final String OVER_QUOTA = """
-            SELECT name, account
-              FROM directory.space LEFT JOIN directory.row_usage USING (space)
-              LEFT JOIN unnest(?::text[], ?::bigint[]) AS running (id, bytes) ON id = 'space ' || name
-              LEFT JOIN (SELECT owner, sum(cost + %1$d * row_bytes) FROM directory.owner_usage GROUP BY owner)
-                        AS outside (owner, bytes) ON outside.owner = 'account ' || account
-             WHERE account IS NOT NULL AND stored + parts + %1$d * COALESCE(counted + added, 0)
-                   + COALESCE(running.bytes, 0) + COALESCE(outside.bytes, 0) - quota > ?"""
-            .formatted(ROOM_PER_ROW_BYTE);
+            WITH taken AS (
+                SELECT name, account, stored + parts + %1$d * COALESCE(counted + added, 0)
+                       + COALESCE(running.bytes, 0) + COALESCE(outside.bytes, 0) - quota AS excess
+                  FROM directory.space LEFT JOIN directory.row_usage USING (space)
+                  LEFT JOIN unnest(?::text[], ?::bigint[]) AS running (id, bytes) ON id = 'space ' || name
+                  LEFT JOIN (SELECT owner, sum(cost + %1$d * row_bytes) FROM directory.owner_usage GROUP BY owner)
+                            AS outside (owner, bytes) ON outside.owner = 'account ' || account
+                 WHERE account IS NOT NULL)
+            SELECT name, account FROM taken, (SELECT ?::bigint) AS drive (free)
+             WHERE (SELECT sum(excess) FROM taken WHERE excess > 0) > free AND excess > free / %2$d"""
+            .formatted(ROOM_PER_ROW_BYTE, FREE_DIVISOR);
 
     private final Database directory;
     private final BooleanSupplier isDirectoryUp;
@@ -71,7 +76,7 @@ public final class OverQuotaJob implements Job {
             if (room.free() >= room.total() / 2) {
                 refused = Set.of();
             } else if (isDirectoryUp.getAsBoolean()) {
-                refused = ownersOverQuotaBy(room.free());
+                refused = ownersToRefuse(room.free());
             }
         } catch (SqlFailure | ProblemException e) {
             LOG.debug("the last known refusals apply, because the directory failed", e);
@@ -94,11 +99,11 @@ public final class OverQuotaJob implements Job {
         }
     }
 
-    private Set<String> ownersOverQuotaBy(long bytes) {
+    private Set<String> ownersToRefuse(long freeBytes) {
         Map<String, Long> running = Map.copyOf(runningBytes);
         List<List<Owner>> found = directory.rows(OVER_QUOTA,
                 row -> List.of(Owner.ofSpace(row.getString(1)), Owner.ofAccount(row.getObject(2, UUID.class))),
-                running.keySet().toArray(String[]::new), running.values().toArray(Long[]::new), bytes);
+                running.keySet().toArray(String[]::new), running.values().toArray(Long[]::new), freeBytes);
         return found.stream().flatMap(List::stream).map(Owner::id).collect(Collectors.toSet());
     }
 }

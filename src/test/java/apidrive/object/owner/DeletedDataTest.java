@@ -381,9 +381,30 @@ class DeletedDataTest {
         upload.accept(Owner.ofAccount(UUID.randomUUID()));
     }
 
+    @Test
+    void on_a_drive_that_is_short_of_room_a_space_keeps_fewer_deleted_bytes_than_its_quota() {
+        TestClient kit = account("short-of-room", 4 * MIB);
+        Database directory = new Database(node.directory().runner());
+        for (int i = 0; i < 3; i++) {
+            storeAndDelete(kit, FILES + "short-of-room/file", MIB);
+        }
+        job(directory, new Capacity(16 * MIB, 4 * MIB)).step(Instant.now());
+        assertThat(node.directory().number(
+                "SELECT count(*) FROM directory.pending_release WHERE due_at > now() + '1 day'")).isEqualTo(3);
+
+        job(directory, new Capacity(17 * MIB, 4 * MIB)).step(Instant.now());
+
+        await().until(() -> waiting("space short-of-room") <= 2 * MIB);
+        assertThat(waiting("space short-of-room")).isGreaterThanOrEqualTo(MIB);
+    }
+
     private static DeletedDataJob jobOfFullDrive(Database directory) {
+        return job(directory, new Capacity(0, 0));
+    }
+
+    private static DeletedDataJob job(Database directory, Capacity capacity) {
         return new DeletedDataJob(directory, () -> true,
-                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> new Capacity(0, 0));
+                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> capacity);
     }
 
     private static void assertWaits(DeletedDataJob job, Owner payer) {

@@ -66,6 +66,19 @@ class OverQuotaJobTest extends RowsOnly {
         assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
     }
 
+    @Test
+    void spaces_that_together_exceed_their_quotas_by_what_is_free_may_each_do_so_only_a_little() {
+        put(ada, "ada/a", 90 * MB, 89 * MB);
+        put(bob, "bob/a", 90 * MB, 14 * MB);
+        leaveFree(84 * MB);
+        upload("ada", 1).close();
+
+        leaveFree(82 * MB);
+
+        assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+        upload("bob", 1).close();
+    }
+
     private void leaveFree(long bytes) {
         capacity = new Capacity(1_000 * MB, bytes);
         job.step(Instant.now());
