@@ -87,7 +87,7 @@ public final class Fold {
         long start = System.nanoTime();
         return spaces.stream().allMatch(space -> {
             Duration left = WAIT_OF_RECIPIENT.minusNanos(System.nanoTime() - start);
-            return catchUp(database, space, left, left);
+            return !left.isNegative() && catchUp(database, space, left, left);
         });
     }
 

@@ -72,7 +72,9 @@ public final class RecentFiles {
         long deadline = System.nanoTime() + MAX_TIME.toNanos();
         List<Space> spaces = database.inTransaction(connection -> spaces(connection, caller));
         List<Recent> own = newest(spaces.stream().filter(Space::isOwn).toList(), caller, deadline);
-        List<Recent> shared = newest(spaces.stream().filter(space -> !space.isOwn()).toList(), caller, deadline);
+        List<Space> foreign = spaces.stream().filter(space -> !space.isOwn()).toList();
+        Fold.catchUpBriefly(database, foreign.stream().map(Space::name).toList());
+        List<Recent> shared = newest(foreign, caller, deadline);
         int maxShared = FILES.items() - Math.min(own.size(), FILES.items() / 2);
         return Stream.concat(own.stream(), shared.stream().limit(maxShared))
                 .sorted(Comparator.comparing(Recent::changedAt).reversed()).limit(FILES.items()).toList();
@@ -85,7 +87,9 @@ public final class RecentFiles {
             if (System.nanoTime() - deadline > 0) {
                 break;
             }
-            Fold.catchUp(database, space.name());
+            if (space.isOwn()) {
+                Fold.catchUp(database, space.name());
+            }
             List<Candidate> more = database.forWorkload(SLOWED_BY_OTHERS)
                     .inSnapshot(connection -> candidates(connection, space.name(), caller));
             newest = Stream.concat(newest.stream(), more.stream())

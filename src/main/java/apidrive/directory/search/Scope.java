@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -88,8 +89,8 @@ record Scope(List<Place> places) {
         return new Scope(places.stream().filter(place -> place.kind() == Kind.SPACE).toList());
     }
 
-    Stream<String> spaceNames() {
-        return places.stream().map(Place::spaceName);
+    Stream<String> spaceNames(Predicate<Kind> kinds) {
+        return places.stream().filter(place -> kinds.test(place.kind())).map(Place::spaceName);
     }
 
     List<Area> areas() {

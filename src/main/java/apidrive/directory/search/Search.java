@@ -65,7 +65,8 @@ public final class Search {
             Scope scope = database.inTransactionByIndex(connection -> query.folder().isPresent()
                     ? Scope.ofFolder(connection, PathLookup.require(connection, query.folder().get(), person))
                     : Scope.ofCaller(connection, person, !policies.current().isPrivate()));
-            catchUp(scope.spaceNames());
+            catchUp(scope.spaceNames(kind -> kind != Scope.Kind.SHARE));
+            Fold.catchUpBriefly(database, scope.spaceNames(Scope.Kind.SHARE::equals).distinct().toList());
             return page(new Results(query, person, after, limit, isBlocked), scope);
         });
     }
