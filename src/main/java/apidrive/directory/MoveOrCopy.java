@@ -58,21 +58,24 @@ public final class MoveOrCopy {
             Renames.record(change.connection(), change.caller(), change.now(), source.space(), source.entry());
         }
         long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
-        change.log(Event.of(Action.MOVE, EntryPath.of(folder, newPath.key(), moved)).from(source.entryPath()));
-        recordArrival(change, newPath, folder, source.locked().found().entries());
+        EntryPath arrived = EntryPath.of(folder, newPath.key(), moved);
+        change.log(Event.of(Action.MOVE, arrived).from(source.entryPath()));
+        if (holder.isEmpty()) {  // otherwise only the bytes have arrived, as by an upload
+            recordArrival(change, arrived,
+                    source.entryPath().entries().stream().filter(entry -> entry != moved).toList());
+        }
         return newPath;
     }
 
     /**
-     * Records the {@link WidenedShares} of a folder that is in a new place; does nothing for a file.
+     * Records the {@link WidenedShares} of a file or folder that was moved or restored.
      *
-     * @param before the entries of this space that were above it before
+     * @param before the folders of this space that were above it before
      */
-    public static void recordArrival(Change change, FilePath path, Found parent, List<Long> before)
-            throws SQLException {
-        if (path.isFolder()) {
-            change.rows().add(WidenedShares.record(change.connection(), parent.space(), parent.entries(), before,
-                    change.caller().actor()));
+    public static void recordArrival(Change change, EntryPath at, List<Long> before) throws SQLException {
+        if (!at.path().isPublic()) {
+            change.rows().add(
+                    WidenedShares.record(change.connection(), at.space(), at.entries(), before, change.caller()));
         }
     }
 

@@ -174,7 +174,6 @@ public final class Trash {
             Found folder = change.destinationFolder(path);
             FolderRows.requirePathsFit(change.connection(), folder.space(), number, path);
             restore(change, number, path);
-            MoveOrCopy.recordArrival(change, path, folder, List.of());
             return path;
         });
     }
@@ -276,7 +275,9 @@ public final class Trash {
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }
-        change.log(Action.RESTORE, EntryPath.of(folder, path.key(), number));
+        EntryPath restored = EntryPath.of(folder, path.key(), number);
+        change.log(Action.RESTORE, restored);
+        MoveOrCopy.recordArrival(change, restored, List.of());
     }
 
     /** Takes an item off the list of the trash, so that its files count against the quota again. */

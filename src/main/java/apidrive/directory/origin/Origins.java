@@ -28,12 +28,12 @@ public final class Origins {
                                   AND origin.kind = 'share' AND origin.account = me.account)))))
             """;
 
-    /** Not FOR SHARE: new shared row locks pass a waiting exclusive one, so they could keep a reset waiting. */
-    private static final String LOCK_ACCOUNT = """
+    private static final String ACCOUNT = """
             SELECT account FROM directory.account
              WHERE account = COALESCE(?::uuid, (SELECT creator FROM directory.session WHERE id = ?::uuid),
-                                      (SELECT account FROM directory.origin WHERE token = ?::uuid))
-               FOR NO KEY UPDATE""";
+                                      (SELECT account FROM directory.origin WHERE token = ?::uuid))""";
+    /** Not FOR SHARE: new shared row locks pass a waiting exclusive one, so they could keep a reset waiting. */
+    private static final String LOCK_ACCOUNT = ACCOUNT + " FOR NO KEY UPDATE";
     /**
      * An account inherits the sponsors of its sponsor, and never loses one. They are names, not ids. So an intruder
      * hides nothing by demoting or deleting an account, or by creating it again.
@@ -130,6 +130,9 @@ public final class Origins {
         }
     }
 
+    /** How an origin is recorded. WIDEN is like ADD, but needs no right to manage the thing. */
+    enum Mode { REPLACE, ADD, WIDEN }
+
     private Origins() {
     }
 
@@ -141,7 +144,7 @@ public final class Origins {
      * @return the account whose reset will suspend the thing; for a token or link of the drive, that of its creator
      */
     public static Optional<UUID> record(Connection connection, Target target, Audit.Actor actor) throws SQLException {
-        return record(connection, target, actor, false);
+        return record(connection, target, actor, Mode.REPLACE);
     }
 
     /**
@@ -149,10 +152,10 @@ public final class Origins {
      * clients add, so that a later addition does not hide an intruder's.
      */
     public static void add(Connection connection, Target target, Audit.Actor actor) throws SQLException {
-        record(connection, target, actor, true);
+        record(connection, target, actor, Mode.ADD);
     }
 
-    private static Optional<UUID> record(Connection connection, Target target, Audit.Actor actor, boolean isAddition)
+    private static Optional<UUID> record(Connection connection, Target target, Audit.Actor actor, Mode mode)
             throws SQLException {
         UUID session = actor.session().orElse(null);
         UUID credential = actor.credential().orElse(null);
@@ -165,6 +168,7 @@ public final class Origins {
         if (kind.controlsAccount() && account.isPresent()) {
             addSponsor(connection, target.id(), account.get());
         }
+        boolean isAddition = mode != Mode.REPLACE;
         boolean wasInReview = Sql.rows(connection, DELETE_EARLIER, row -> row.getBoolean(1), kind.text(), target.id(),
                 space, !kind.hasSeveralOrigins() && !isAddition, account.orElse(null), isAddition, credential, session)
                 .contains(true);
@@ -173,7 +177,7 @@ public final class Origins {
                 credential, account.orElse(null), session, actor.name(), actor.isLocalOperator(),
                 actor.account().orElse(null))
                 .orElseThrow(() -> UNAUTHENTICATED.because("your session or credential has ended; sign in again"));
-        if (!isAllowed) {
+        if (!isAllowed && mode != Mode.WIDEN) {
             throw FORBIDDEN.because("you no longer have the right to do this");
         }
         if (kind == OriginKind.TOKEN) {
@@ -185,10 +189,15 @@ public final class Origins {
     /** Like {@link #add} for any number of shares of which the client's account is no origin, in a few statements. */
     public static void addToShares(Connection connection, int space, List<UUID> shares, Audit.Actor actor)
             throws SQLException {
+        addToShares(connection, space, shares, actor, Mode.ADD);
+    }
+
+    static void addToShares(Connection connection, int space, List<UUID> shares, Audit.Actor actor, Mode mode)
+            throws SQLException {
         if (!shares.isEmpty()) {
             UUID first = shares.get(0);
             Optional<UUID> account =
-                    record(connection, new Target(OriginKind.SHARE, first, Optional.of(space)), actor, true);
+                    record(connection, new Target(OriginKind.SHARE, first, Optional.of(space)), actor, mode);
             Array others = Sql.array(connection, "uuid", shares.subList(1, shares.size()), id -> id);
             Sql.run(connection, REPEAT_FOR_SHARES, others, first, space, account.orElse(null));
         }
@@ -229,7 +238,16 @@ public final class Origins {
      * @return the account; for a token or link of the drive, that of its creator
      */
     public static Optional<UUID> lockAccount(Connection connection, Audit.Actor actor) throws SQLException {
-        return Sql.first(connection, LOCK_ACCOUNT, row -> row.getObject(1, UUID.class), actor.account().orElse(null),
+        return account(connection, LOCK_ACCOUNT, actor);
+    }
+
+    /** Returns the account that {@link #lockAccount} would lock. */
+    static Optional<UUID> account(Connection connection, Audit.Actor actor) throws SQLException {
+        return actor.account().isPresent() ? actor.account() : account(connection, ACCOUNT, actor);
+    }
+
+    private static Optional<UUID> account(Connection connection, String query, Audit.Actor actor) throws SQLException {
+        return Sql.first(connection, query, row -> row.getObject(1, UUID.class), actor.account().orElse(null),
                 actor.session().orElse(null), actor.credential().orElse(null));
     }
 

@@ -39,13 +39,13 @@ public final class Suspension {
                          WHERE (share.space, share.id) = (origin.space, origin.share) AND creator = me.account)
             AND NOT
             """ + Origins.MANAGES;
-    /** The shares and the members of a group outlive the account that set them up. */
-    private static final String IS_OF_GROUP = """
-            (origin.kind = 'role' OR EXISTS (
+    /** The shares and the members of a group outlive the account that set them up, as do those that it widened. */
+    private static final String OUTLIVES = """
+            (origin.kind = 'role' OR origin.saved -> 'IsWidened' IS NOT NULL OR EXISTS (
                 SELECT FROM directory.share JOIN directory.space USING (space) JOIN directory.account USING (account)
                  WHERE (share.space, share.id) = (origin.space, origin.share) AND is_group AND creator IS NOT NULL))
             """;
-    private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + IS_OF_GROUP);
+    private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + OUTLIVES);
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
     private static final String MARK_FOREIGN_SHARES = MARK.formatted("""
@@ -91,7 +91,7 @@ public final class Suspension {
                     WHERE (same.kind, same.target, same.space, same.account)
                           = (new_kind, origin.target, origin.space, heir.account)
                       AND (origin.first_space IS NULL OR same.first_space = origin.first_space))"""
-            .formatted(IS_OF_GROUP, Origins.MANAGES);
+            .formatted(OUTLIVES, Origins.MANAGES);
     /**
      * A running reset of an heir sees no origin that it is just inheriting. This lock makes it wait, or waits for it.
      * It comes after the slow statements, because the heirs can set nothing up until the commit.
@@ -105,7 +105,7 @@ public final class Suspension {
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
                 SELECT count(*) FROM directory.origin AS other
                  WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s)"""
-            .formatted(IS_OF_GROUP, Origins.MANAGES, WidenedShares.IS_COUNTED));
+            .formatted(OUTLIVES, Origins.MANAGES, WidenedShares.IS_COUNTED));
     /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
     private static final String MARK_UNREVIEWED = MARK.formatted("""
             NOT %s AND EXISTS (

@@ -32,6 +32,7 @@ import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.log.Fold;
+import apidrive.directory.origin.WidenedShares;
 import apidrive.directory.right.Caller;
 
 /**
@@ -44,8 +45,8 @@ public final class Rewinds {
     /** A comparison reads the whole folder, about 30,000 files a second. */
     private static final Duration MAX_COMPARISON = Duration.ofMinutes(10);
     private static final int MAX_COMPARISONS = 2;  // each can have some GB of temporary files
-    /** How long the request itself runs steps, so that a small rewind has ended when the client gets its answer. */
     private static final int STEP_BYTES = 128;  // a row of a plan with its index entry
+    /** How long the request itself runs steps, so that a small rewind has ended when the client gets its answer. */
     private static final Duration IN_REQUEST = Duration.ofSeconds(3);
 
     private static final String FIND = Rewind.SELECT + "WHERE name = ?";
@@ -82,6 +83,17 @@ public final class Rewinds {
                 RETURNING number)
             UPDATE directory.rewind SET steps = (SELECT count(*) FROM planned) WHERE space = (SELECT space FROM asked)
             RETURNING steps, (SELECT min(obstacle) FROM (%1$s) AS obstacles)""".formatted(Comparison.OBSTACLES);
+    /** The shared entries that the plan moves, or into which it moves something. */
+    private static final String WIDENED = """
+            WITH RECURSIVE move AS (
+                SELECT space, entry, parent FROM directory.rewind_step WHERE space = ? AND kind IN ('leave', 'place')),
+            above (space, entry) AS (
+                SELECT space, parent FROM move
+                 UNION
+                SELECT space, (SELECT parent FROM directory.entry WHERE space = above.space AND entry = above.entry)
+                  FROM above)
+            SELECT entry FROM directory.share WHERE space = ?
+            INTERSECT (SELECT entry FROM above UNION ALL SELECT entry FROM move)""";
 
     @FunctionalInterface
     private interface Reading<T> {
@@ -227,7 +239,9 @@ public final class Rewinds {
             Event start = Event.of(Action.REWIND, EntryPath.of(PathLookup.find(connection, folder, caller)))
                     .withDetail(past.moment().toString());
             ChangeTable.add(connection, caller, now, start);
-            RowUsage.add(connection, folder.space(), RowUsage.ROW_BYTES + start.textBytes());
+            List<Long> shared = Sql.rows(connection, WIDENED, row -> row.getLong(1), past.space(), past.space());
+            int origins = WidenedShares.record(connection, past.space(), shared, List.of(), caller);
+            RowUsage.add(connection, folder.space(), (1L + origins) * RowUsage.ROW_BYTES + start.textBytes());
         }
         return rewind;
     }

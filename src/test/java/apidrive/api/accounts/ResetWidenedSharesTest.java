@@ -1,0 +1,202 @@
+package apidrive.api.accounts;
+
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.createGroup;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.reset;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An intruder who knows a colleague's link must not keep what they have brought within its reach. */
+class ResetWidenedSharesTest {
+    private static final List<String> ALL_RIGHTS = List.of("see", "read", "add", "change", "delete");
+
+    private static TestNode node;
+    private static TestClient operator;
+    private static TestClient colleague;
+    private static int tests;
+
+    private final String robbed = "robbed" + ++tests;
+    private final String team = robbed + "-team";
+    private final String top = FILES + team + "/";
+    private TestClient thief;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of());
+        operator = administrator(node);
+        colleague = invite(operator, "colleague");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void createTeam() {
+        thief = invite(operator, robbed);
+        createGroup(operator, team, robbed + ":manager", "colleague:manager");
+        Stream.of("press/old/file", "press/wages/file", "plans/file")
+                .forEach(path -> colleague.write(top + path, "x"));
+    }
+
+    @Test
+    void a_moved_file_suspends_the_link() {
+        String link = createLink(colleague, team + "/press/");
+
+        thief.post(top + "plans/file?move=press/plan").is(200);
+
+        assertSuspendedUntilKept(link + "/plan", robbed);
+    }
+
+    @Test
+    void a_shared_folder_that_takes_the_name_of_another_suspends_its_link() {
+        String link = createLink(colleague, team + "/press/");
+        thief.post(top + "plans/?move=hidden/").is(200);
+
+        thief.post(top + "press/?move=plans/").is(200);
+
+        colleague.write(top + "plans/new", "secret");
+        assertSuspendedUntilKept(link + "/new", robbed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_restored_folder_suspends_the_link(boolean isMerged) {
+        colleague.post(top + "press/wages/?trash").ok();
+        if (isMerged) {
+            colleague.write(top + "press/wages/other", "open");
+        }
+        String link = createLink(colleague, team + "/press/");
+
+        restoreOnlyItem();
+
+        assertSuspendedUntilKept(link + "/wages/file", robbed);
+    }
+
+    @Test
+    void a_restored_file_suspends_its_own_link() {
+        String link = createLink(colleague, team + "/plans/file");
+        colleague.post(top + "plans/file?trash").ok();
+
+        restoreOnlyItem();
+
+        assertSuspendedUntilKept(link, robbed);
+    }
+
+    @Test
+    void a_rewind_suspends_only_the_links_into_which_it_moves_something() {
+        Instant before = Instant.now();
+        colleague.post(top + "press/wages/file?move=wages").is(200);
+        String link = createLink(colleague, team + "/press/");
+        String other = createLink(colleague, team + "/plans/");
+
+        thief.post(top + "?rewind=" + before).ok();
+        await().until(() -> thief.get(top + "?rewind").one("IsFinished").equals("true"));
+
+        assertSuspendedUntilKept(link + "/wages/file", robbed);
+        reset(operator, robbed);
+        operator.signedOut().get(other + "/file").is(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_administrators_move_in_the_space_of_a_person_suspends_the_link(boolean usesToken) {
+        Stream.of("/press/file", "/wages/file").forEach(path -> thief.write(FILES + robbed + path, "x"));
+        String link = createLink(thief, robbed + "/press/");
+        TestClient session = appoint(operator, robbed + "-admin");
+        TestClient mover = !usesToken ? session : operator.signedOut()
+                .bearer(session.ok("POST", "/api/admin/tokens", "Name", "backup").text("Token").orElseThrow());
+
+        mover.post(FILES + robbed + "/wages/?move=press/wages/").is(200);
+
+        assertSuspendedUntilKept(link + "/wages/file", robbed + "-admin");
+    }
+
+    @Test
+    void the_link_of_a_token_survives_the_removal_of_the_mover_but_not_its_reset() {
+        String link = createLink(operator, team + "/press/") + "/plans/file";
+        thief.post(top + "plans/?move=press/plans/").is(200);
+        operator.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + robbed);
+        operator.signedOut().get(link).is(200);
+
+        reset(operator, robbed);
+
+        operator.signedOut().get(link).is(404);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_move_of_a_recipient_counts_for_it_and_for_the_account_that_shared(boolean isRecipientReset) {
+        String link = createLink(colleague, team + "/press/") + "/plans/file";
+        TestClient recipient = invite(operator, robbed + "-guest");
+        share(thief, team + "/", "With", robbed + "-guest", "Rights", ALL_RIGHTS);
+        recipient.post(top + "plans/?move=press/plans/").is(200);
+        operator.signedOut().get(link).is(200);
+
+        TestClient owner = reset(operator, isRecipientReset ? robbed + "-guest" : robbed);
+
+        operator.signedOut().get(link).is(404);
+        keepAll(isRecipientReset ? thief : owner);
+        operator.signedOut().get(link).is(200);
+    }
+
+    @Test
+    void a_recipient_cannot_suspend_a_link_above_its_share() {
+        String link = createLink(colleague, team + "/press/") + "/old/file";
+        TestClient recipient = invite(operator, robbed + "-guest");
+        share(colleague, team + "/press/old/", "With", robbed + "-guest", "Rights", ALL_RIGHTS);
+        recipient.write(FILES + robbed + "-guest/own", "x");
+        recipient.post(FILES + robbed + "-guest/own?move=press/old/own&space=" + team).is(200);
+
+        reset(operator, robbed + "-guest");
+
+        operator.signedOut().get(link).is(200);
+    }
+
+    @Test
+    void writing_and_renaming_within_a_shared_folder_suspend_nothing() {
+        String link = createLink(colleague, team + "/press/");
+        thief.write(top + "press/draft", "news");
+        thief.post(top + "press/draft?move=press/old/news").is(200);
+
+        reset(operator, robbed);
+
+        operator.signedOut().get(link + "/old/news").is(200);
+    }
+
+    private void restoreOnlyItem() {
+        thief.post(top + "?restore=" + thief.get(top + "?trash").all("Entries.Number").get(0)).ok();
+    }
+
+    private static void assertSuspendedUntilKept(String url, String account) {
+        TestClient stranger = operator.signedOut();
+        stranger.get(url).is(200);
+        TestClient owner = reset(operator, account);
+        stranger.get(url).is(404);
+        keepAll(owner);
+        stranger.get(url).is(200);
+    }
+
+    private static void keepAll(TestClient reviewer) {
+        reviewer.ok("POST", "/api/drive/account/review/keep", "IsAll", true, "KeepsUrls", true);
+    }
+}
