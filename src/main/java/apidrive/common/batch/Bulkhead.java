@@ -66,7 +66,7 @@ public final class Bulkhead {
      * @param transfers what error messages call them, such as "uploads"
      */
     public Bulkhead(String transfers, int maxRunning) {
-        this(new FairQueue(maxRunning, FairQueue.UNLIMITED), true,
+        this(FairQueue.withReserve(maxRunning), true,
                 "this node serves at most " + maxRunning + " " + transfers + " at the same time", RETRY);
     }
 
@@ -82,7 +82,9 @@ public final class Bulkhead {
         if (!ticket.admitted().isDone()) {
             client.ifPresent(Client::endTurn);
         }
-        if (!await(ticket, client)) {
+        boolean isAdmitted = await(ticket, client);
+        client.ifPresent(waiter -> waiter.queueState().setAwaitsTransfer(false));
+        if (!isAdmitted) {
             ticket.release();
             throw BUSY.because(busyDetail, retryAfter);
         }
@@ -114,6 +116,7 @@ public final class Bulkhead {
         return ticket.awaitWhile(() -> {
             long waited = System.nanoTime() - start;
             if (isForTransfers && waited >= FairQueue.CHECK_INTERVAL.toNanos()) {
+                client.ifPresent(waiter -> waiter.queueState().setAwaitsTransfer(true));
                 queue.evictSlowClients();
             }
             return waited < maxWait.toNanos() && client.filter(Client::isGone).isEmpty();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 
 /** The client of a request, as far as a {@link FairQueue} must know it. Thread-safe. */
@@ -83,6 +84,21 @@ public interface Client {
         }
     }
 
+    /**
+     * Names the principal of this thread's request, after it was authenticated. Clients must not be able to create
+     * principals: all credentials of an account are one, and all its links another. Does nothing outside a request.
+     */
+    static void setPrincipal(String name) {
+        current().ifPresent(client -> client.queueState().setPrincipal(name));
+    }
+
+    /** Makes an owner the principal, unless it is a stranger. */
+    static void setPrincipal(Owner owner) {
+        if (!owner.isStranger()) {
+            setPrincipal(owner.id());
+        }
+    }
+
     /** The address; for IPv6 its /56 network. */
     String address();
 
@@ -104,6 +120,8 @@ public interface Client {
 
     /** Notes that the request holds a permit until it ends, which limits the memory of such requests. */
     void notePermit();
+
+    QueueState queueState();
 
     /** How long the request may wait in a queue. */
     Duration maxWait();

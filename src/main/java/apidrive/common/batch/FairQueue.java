@@ -39,6 +39,7 @@ public final class FairQueue {
     private static final Duration TOLERATED_WAIT = Duration.ofSeconds(5);
     /** With less, the shares of just two busy addresses could cost one of them a transfer. */
     private static final long STARVING_FACTOR = 8;
+    private static final int RESERVE_DIVISOR = 8;
     private static final int MAX_CANCELLATIONS = 3;  // of a ticket that does not end; then another must give way
     private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -46,6 +47,7 @@ public final class FairQueue {
     public final class Ticket {
         private final Optional<Client> client;
         private final boolean hasShare;
+        private final String principal;
         private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
         private final long enteredAt = System.nanoTime();
         private Share<Ticket> address;
@@ -57,6 +59,7 @@ public final class FairQueue {
         private Ticket(Optional<Client> client, boolean hasShare) {
             this.client = client;
             this.hasShare = hasShare;
+            this.principal = client.map(known -> known.queueState().principal()).orElse("");
         }
 
         /** Completes with true when the ticket gets a place, and with false if the queue overflows. */
@@ -95,6 +98,7 @@ public final class FairQueue {
     private final int maxRunning;
     private final int maxPerAddress;
     private final int maxWaiting;
+    private final int reserve;
     private final Set<Ticket> running = new HashSet<>();
     private final Set<Ticket> waiting = new LinkedHashSet<>();
     private final Share<Ticket> shares = new Share<>();
@@ -105,9 +109,22 @@ public final class FairQueue {
 
     /** Also limits each address, like {@link #perAddress}. */
     public FairQueue(int maxRunning, int maxPerAddress, int maxWaiting) {
+        this(maxRunning, maxPerAddress, maxWaiting, 0);
+    }
+
+    private FairQueue(int maxRunning, int maxPerAddress, int maxWaiting, int reserve) {
         this.maxRunning = maxRunning;
         this.maxPerAddress = maxPerAddress;
         this.maxWaiting = maxWaiting;
+        this.reserve = reserve;
+    }
+
+    /**
+     * Returns a queue whose last eighth is only for {@linkplain Client#setPrincipal principals} that have no place
+     * yet. So an account or link cannot occupy it from many addresses.
+     */
+    static FairQueue withReserve(int places) {
+        return new FairQueue(places, UNLIMITED, UNLIMITED, places / RESERVE_DIVISOR);
     }
 
     /**
@@ -145,6 +162,14 @@ public final class FairQueue {
     public void evictSlowClients() {
         chooseSlowClients().forEach(client -> client.cancel(
                 REQUEST_TIMEOUT.because("the transfer was too slow while other requests were waiting")));
+    }
+
+    /**
+     * For each address that has waited five seconds for its first place, refuses one request that uses its place only
+     * to wait for a transfer. That loses no work, and keeps the queue moving however many addresses fill it.
+     */
+    public void evictIdleClients() {
+        chooseIdleClients().forEach(client -> client.cancel(BUSY.because("too many transfers are waiting", RETRY)));
     }
 
     public synchronized int running() {
@@ -204,7 +229,12 @@ public final class FairQueue {
         long forCredential = forAddress * CREDENTIAL_FACTOR / ADDRESS_FACTOR;
         return staysFree >= 0 && ticket.address.mayGrow(maxPerAddress) && (!ticket.hasShare
                 || ticket.address.mayGrow(Math.min(forAddress, ADDRESS_FACTOR * staysFree))
-                && ticket.credential.mayGrow(Math.min(forCredential, CREDENTIAL_FACTOR * staysFree)));
+                && ticket.credential.mayGrow(Math.min(forCredential, CREDENTIAL_FACTOR * staysFree))
+                && (staysFree >= reserve || !hasPlace(ticket.principal)));
+    }
+
+    private boolean hasPlace(String principal) {
+        return running.stream().anyMatch(ticket -> ticket.principal.equals(principal));
     }
 
     private void occupy(Ticket ticket) {
@@ -217,6 +247,16 @@ public final class FairQueue {
         if (waiting.remove(ticket)) {
             ticket.credential.removeWaiting(ticket);
         }
+    }
+
+    private synchronized List<Client> chooseIdleClients() {
+        long starving = waiting.stream().filter(ticket -> ticket.address.places() == 0 && hasWaitedLong(ticket))
+                .map(ticket -> ticket.address).distinct().count();
+        List<Ticket> idle = running.stream()
+                .filter(ticket -> ticket.client.filter(client -> client.queueState().awaitsTransfer()).isPresent())
+                .sorted(Comparator.comparingLong(ticket -> ticket.enteredAt)).limit(starving).toList();
+        idle.forEach(ticket -> ticket.isEvicted = true);
+        return idle.stream().map(ticket -> ticket.client.orElseThrow()).toList();
     }
 
     private synchronized List<Client> chooseSlowClients() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.common.batch.Client;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -131,7 +132,7 @@ public final class Authenticator {
         } else {
             Identity identity = AuthHeaders.credential(request).flatMap(recent::fresh)
                     .orElseGet(() -> requireAtOnce(request, true));
-            AccessCheckFilter.watch(request, actor(admit(identity, request), request));
+            bind(request, admit(identity, request));
         }
     }
 
@@ -273,10 +274,20 @@ public final class Authenticator {
     /** A request that may store in the name of an identity ends with its access, even where strangers may store. */
     private Owner owner(HttpServletRequest request, Optional<Identity> identity) {
         if (identity.isPresent() && !AuthHeaders.isSafe(request)) {
-            AccessCheckFilter.watch(request, actor(identity.get(), request));
+            bind(request, identity.get());
         }
-        return identity.map(known -> known.account().map(Owner::ofAccount).orElse(Owner.OPERATOR))
+        return identity.map(Authenticator::ownerOf)
                 .orElseGet(() -> Owner.ofAddress(client(request), ClientAddressResolver.isLocal(request)));
+    }
+
+    /** Makes the request end with the access of an identity, and count as its transfer. */
+    private void bind(HttpServletRequest request, Identity identity) {
+        AccessCheckFilter.watch(request, actor(identity, request));
+        Client.setPrincipal(ownerOf(identity));
+    }
+
+    private static Owner ownerOf(Identity identity) {
+        return identity.account().map(Owner::ofAccount).orElse(Owner.OPERATOR);
     }
 
     private static Identity admit(Identity identity, HttpServletRequest request) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import apidrive.common.batch.Client;
+import apidrive.common.batch.QueueState;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
@@ -67,6 +68,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final ExchangeMemory memory;
     private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
     private final Turn turn = new Turn();
+    private final QueueState queueState = new QueueState();
     private State state = State.RECEIVING;
     private long stateSince;
     private Thread routeThread;
@@ -247,6 +249,11 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public Duration maxWait() {
         return shared.limits().maxWait();
+    }
+
+    @Override
+    public QueueState queueState() {
+        return queueState;
     }
 
     @Override

@@ -115,6 +115,7 @@ final class Workers {
     }
 
     void evictSlowClients() {
+        List.of(uploads, others).forEach(FairQueue::evictIdleClients);
         List.of(admin, peers, chunks, uploads, others, restricted).forEach(FairQueue::evictSlowClients);
     }
 

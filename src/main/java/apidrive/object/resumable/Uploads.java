@@ -163,6 +163,7 @@ public final class Uploads {
         try {
             cancel(writers.put(id, writer));
             limits.admitPin(claim.row().owner(), claim.row().writeConcern());
+            Client.setPrincipal(claim.row().owner());
             Bulkhead.Permit permit = bulkhead.acquire();
             try (permit) {
                 Upload before = claim.row().upload();

@@ -163,6 +163,41 @@ class FairQueueTest {
         assertThat(cancelled).containsExactly("a");
     }
 
+    @Test
+    void a_principal_with_many_addresses_leaves_an_eighth_of_the_places_to_others() {
+        FairQueue transfers = FairQueue.withReserve(32);
+        IntStream.range(0, 100).forEach(address -> enterAs(transfers, "eve", "address " + address));
+
+        assertThat(transfers.running()).isEqualTo(28);
+        assertThat(enterAs(transfers, "ada", "home").admitted()).isCompletedWithValue(true);
+        assertThat(enterAs(transfers, "ada", "office").admitted()).isNotDone();
+        assertThat(enterAs(transfers, "ben", "office").admitted()).isCompletedWithValue(true);
+    }
+
+    @Test
+    void a_request_that_only_waits_for_a_transfer_gives_its_place_to_a_starving_address() {
+        for (String address : List.of("sending", "idle", "also sending", "idle later", "starving")) {
+            FixedClient client = new FixedClient(address, "", Duration.ZERO, cancelled);
+            client.queueState().setAwaitsTransfer(address.startsWith("idle"));
+            queue.enter(Optional.of(client));
+        }
+        assertThat(queue.waiting()).isOne();
+
+        Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
+            queue.evictIdleClients();
+            return !cancelled.isEmpty();
+        });
+
+        assertThat(cancelled).containsExactly("idle");
+    }
+
+    private static FairQueue.Ticket enterAs(FairQueue into, String principal, String address) {
+        return new FixedClient(address, principal).serve(() -> {
+            Client.setPrincipal(principal);
+            return into.enter(Client.current());
+        });
+    }
+
     private FairQueue.Ticket enter(String address, int lagSeconds) {
         return queue.enter(Optional.of(new FixedClient(address, "", Duration.ofSeconds(lagSeconds), cancelled)));
     }

@@ -8,7 +8,12 @@ import java.util.function.Supplier;
 import apidrive.common.problem.ProblemException;
 
 /** A client without a connection. Cancelling it adds its address to {@code cancelled}. */
-public record FixedClient(String address, String credential, Duration lag, Set<String> cancelled) implements Client {
+public record FixedClient(String address, String credential, Duration lag, Set<String> cancelled,
+        QueueState queueState) implements Client {
+    public FixedClient(String address, String credential, Duration lag, Set<String> cancelled) {
+        this(address, credential, lag, cancelled, new QueueState());
+    }
+
     public FixedClient(String address, String credential) {
         this(address, credential, Duration.ZERO, new HashSet<>());
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.Client;
+import apidrive.common.batch.QueueState;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.route.Route.Threads;
@@ -28,13 +29,15 @@ class WorkersTest {
     private int turns;
 
     private record Request(String address, Runnable route, String credential, Duration maxWait, Duration lag,
-            boolean isGone, CompletableFuture<Void> routeSkipped, Turn turn) implements Workers.Task {
+            boolean isGone, CompletableFuture<Void> routeSkipped, Turn turn, QueueState queueState)
+            implements Workers.Task {
         Request(String address) {
             this(address, () -> { });
         }
 
         Request(String address, Runnable route) {
-            this(address, route, "", Duration.ZERO, Duration.ZERO, false, new CompletableFuture<>(), new Turn());
+            this(address, route, "", Duration.ZERO, Duration.ZERO, false, new CompletableFuture<>(), new Turn(),
+                    new QueueState());
         }
 
         @Override
