@@ -51,7 +51,8 @@ final class OwnerModule {
         this.share = new StrangersShare(context.config().clients().anonymousShare(),
                 () -> policies.current().isClaimed(), clients::isLifted, () -> capacity);
         BooleanSupplier isDirectoryUp = context.directory().connection()::isUp;
-        this.deleted = new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network);
+        this.deleted =
+                new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network, network::ifComplete);
         this.overQuota = new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, network);
         this.limits = new OwnerLimits(share, leases, usage, deleted, overQuota, isDirectoryUp);
         this.accessChecks = new AccessCheckJob(isDirectoryUp);

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * take a tenth of the free space. Beyond that, the payer with the most loses the restore window of its oldest
  * deletions. While deletions pause, its uploads are refused instead; while they lag, its uploads wait. Counting
  * deleted bytes against the quota was rejected: deleting would not make room for two days. When less than a quarter of
- * the drive is free, a quota counts here as at most a quarter of what is free.
+ * the drive is free, a quota counts here as at most a quarter of what is free, or a hundredth of the drive.
  *
  * <p>Released bytes take room on disk until PostgreSQL vacuums them. So a payer's uploads also wait while its releases
  * of the last minutes exceed its quota by more than a tenth of the free space, or while its history is that far
@@ -52,6 +53,7 @@ public final class DeletedDataJob implements Job {
     private static final long MAX_PINS = 1_000_000;
     private static final int FREE_DIVISOR = 10;
     private static final int SHORTAGE_DIVISOR = 4;
+    private static final int ALWAYS_KEPT_DIVISOR = 100;
     private static final long MIN_UNVACUUMED = 64 << 20;  // bytes that a payer may have also on a full drive
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -102,15 +104,18 @@ public final class DeletedDataJob implements Job {
     private final BooleanSupplier isDirectoryUp;
     private final StrangersShare share;
     private final Supplier<Capacity> capacity;
+    private final Supplier<Optional<Capacity>> certainCapacity;
     private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
     private volatile Set<String> waiting = Set.of();  // ids of payers
 
+    /** {@code certainCapacity} is empty while a node is away, which must not end a restore window within a quota. */
     public DeletedDataJob(Database directory, BooleanSupplier isDirectoryUp, StrangersShare share,
-            Supplier<Capacity> capacity) {
+            Supplier<Capacity> capacity, Supplier<Optional<Capacity>> certainCapacity) {
         this.directory = directory;
         this.isDirectoryUp = isDirectoryUp;
         this.share = share;
         this.capacity = capacity;
+        this.certainCapacity = certainCapacity;
     }
 
     @Override
@@ -165,8 +170,9 @@ public final class DeletedDataJob implements Job {
     }
 
     private long maxKeptBytes() {
-        Capacity room = capacity.get();
-        return room.free() < room.total() / SHORTAGE_DIVISOR ? room.free() / SHORTAGE_DIVISOR : Long.MAX_VALUE;
+        return certainCapacity.get().filter(room -> room.free() < room.total() / SHORTAGE_DIVISOR)
+                .map(room -> Math.max(room.free() / SHORTAGE_DIVISOR, room.total() / ALWAYS_KEPT_DIVISOR))
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The bytes by which a payer may be ahead of the vacuum, or of the job that removes history. */

@@ -404,7 +404,8 @@ class DeletedDataTest {
 
     private static DeletedDataJob job(Database directory, Capacity capacity) {
         return new DeletedDataJob(directory, () -> true,
-                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> capacity);
+                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> capacity,
+                () -> Optional.of(capacity));
     }
 
     private static void assertWaits(DeletedDataJob job, Owner payer) {

@@ -21,7 +21,8 @@ class OverQuotaJobTest extends RowsOnly {
     private final OverQuotaJob job = new OverQuotaJob(runner, () -> true, () -> capacity);
     private final OwnerLimits limits = new OwnerLimits(
             new StrangersShare(Optional.of(10), () -> true, any -> false, () -> 1_000 * MB), null,
-            new OwnerUsage(runner), new DeletedDataJob(runner, () -> true, null, () -> capacity), job, () -> true);
+            new OwnerUsage(runner), new DeletedDataJob(runner, () -> true, null, () -> capacity, Optional::empty), job,
+            () -> true);
 
     @BeforeEach
     void setQuotas() {
