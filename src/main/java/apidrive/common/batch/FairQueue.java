@@ -230,11 +230,15 @@ public final class FairQueue {
         return staysFree >= 0 && ticket.address.mayGrow(maxPerAddress) && (!ticket.hasShare
                 || ticket.address.mayGrow(Math.min(forAddress, ADDRESS_FACTOR * staysFree))
                 && ticket.credential.mayGrow(Math.min(forCredential, CREDENTIAL_FACTOR * staysFree))
-                && (staysFree >= reserve || !hasPlace(ticket.principal)));
+                && !isKeptOutOfReserve(ticket));
     }
 
-    private boolean hasPlace(String principal) {
-        return running.stream().anyMatch(ticket -> ticket.principal.equals(principal));
+    private boolean isKeptOutOfReserve(Ticket ticket) {
+        return reserve > 0 && running.size() >= maxRunning - reserve && placesOf(ticket.principal) > 0;
+    }
+
+    private long placesOf(String principal) {
+        return running.stream().filter(ticket -> ticket.principal.equals(principal)).count();
     }
 
     private void occupy(Ticket ticket) {
@@ -255,7 +259,10 @@ public final class FairQueue {
         List<Ticket> idle = running.stream()
                 .filter(ticket -> ticket.client.filter(client -> client.queueState().awaitsTransfer()).isPresent())
                 .sorted(Comparator.comparingLong(ticket -> ticket.enteredAt)).limit(starving).toList();
-        idle.forEach(ticket -> ticket.isEvicted = true);
+        for (Ticket ticket : idle) {
+            ticket.isEvicted = true;
+            ticket.nextCancellationAt = System.nanoTime() + TOLERATED_LAG.toNanos();
+        }
         return idle.stream().map(ticket -> ticket.client.orElseThrow()).toList();
     }
 
@@ -267,8 +274,7 @@ public final class FairQueue {
         for (Ticket slow : slowestFirst()) {
             slow.isEvicted = slow.isEvicted || removeSuccessor(slow, unserved);
         }
-        unserved.stream().filter(FairQueue::hasWaitedLong).findFirst()
-                .flatMap(starving -> newestOfLargest(1 + STARVING_FACTOR * starving.address.places()))
+        unserved.stream().filter(FairQueue::hasWaitedLong).findFirst().flatMap(this::newestOfLargest)
                 .ifPresent(newest -> newest.isEvicted = true);
         // Now and then also those of earlier calls: cancelling does not end an answer that begins later.
         long now = System.nanoTime();
@@ -284,8 +290,13 @@ public final class FairQueue {
         return System.nanoTime() - ticket.enteredAt > TOLERATED_WAIT.toNanos();
     }
 
-    /** Each cancelled ticket that does not end halves the weight of its address, so that others are tried too. */
-    private Optional<Ticket> newestOfLargest(long keptPlaces) {
+    /**
+     * Each cancelled ticket that does not end halves the weight of its address, so that others are tried too. A
+     * principal takes nothing from one that has fewer places.
+     */
+    private Optional<Ticket> newestOfLargest(Ticket starving) {
+        long keptPlaces = 1 + STARVING_FACTOR * starving.address.places();
+        long ownPlaces = reserve > 0 ? placesOf(starving.principal) : 0;
         List<Ticket> staying =
                 running.stream().filter(ticket -> !ticket.isEvicted && ticket.client.isPresent()).toList();
         Map<Share<Ticket>, Long> places =
@@ -294,6 +305,7 @@ public final class FairQueue {
         running.stream().filter(ticket -> ticket.cancellations >= MAX_CANCELLATIONS)
                 .forEach(stuck -> weights.computeIfPresent(stuck.address, (address, weight) -> weight / 2));
         return staying.stream().filter(ticket -> places.get(ticket.address) > keptPlaces)
+                .filter(ticket -> ownPlaces == 0 || placesOf(ticket.principal) >= ownPlaces)
                 .max(Comparator.comparingLong((Ticket ticket) -> weights.get(ticket.address))
                         .thenComparingLong(ticket -> ticket.enteredAt));
     }
