@@ -85,9 +85,9 @@ public final class Origins {
                AND account IS NOT DISTINCT FROM ?::uuid""";
     private static final String COPY_OF_SHARES = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
-                                          credential_kind, credential_name, created_at, first_space)
+                                          credential_kind, credential_name, created_at, first_space, saved)
             SELECT kind, target, given.new, account, actor, client, needs_review, credential, credential_kind,
-                   credential_name, created_at, COALESCE(first_space, given.old)
+                   credential_name, created_at, COALESCE(first_space, given.old), saved - 'Rights'
               FROM (SELECT ?::integer, ?::integer) AS given (old, new), unnest(?::uuid[]) AS moved (id),
                    LATERAL (SELECT * FROM directory.origin WHERE target = moved.id OFFSET 0) AS earlier
              WHERE space = given.old AND kind = 'share' AND NOT EXISTS (

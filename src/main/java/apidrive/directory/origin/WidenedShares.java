@@ -1,12 +1,14 @@
 package apidrive.directory.origin;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.sql.Array;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
@@ -37,9 +39,14 @@ public final class WidenedShares {
             SELECT FROM directory.space, (SELECT ?::uuid) AS mover (id)
              WHERE space = ? AND (account = mover.id OR account IN (
                    SELECT group_id FROM directory.membership WHERE member = mover.id AND role <> 'viewer'))""";
-    private static final String DELETABLE = """
-            SELECT entry FROM directory.right WHERE space = ? AND entry = ANY (?) AND subject = ANY (?) AND may_delete
-               AND (ends_at IS NULL OR ends_at > now())""";
+    /** The lock keeps an intruder from deleting a share, and so its origins, while its recipient uses it. */
+    private static final String GRANTS = """
+            SELECT id, entry, may_add, may_change, may_delete
+              FROM directory.right AS granted LEFT JOIN directory.share USING (space, entry, subject)
+             WHERE space = ? AND entry = ANY (?::bigint[] || ?::bigint[]) AND subject = ANY (?)
+               AND (may_add OR may_change OR may_delete OR may_read) AND (ends_at IS NULL OR ends_at > now())
+               FOR KEY SHARE OF granted""";
+    private static final String IS_SUSPENDED = "SELECT FROM directory.origin WHERE target = ANY (?) AND needs_review";
     /** All writers of the space may wait meanwhile, and the mover can keep its own account locked. */
     private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofSeconds(2));
     /** Each origin of a suspended share must have its rights, because any of them can be the last to be kept. */
@@ -49,35 +56,44 @@ public final class WidenedShares {
                  WHERE other.target = %s AND needs_review LIMIT 1)))""";
     private static final String MARK = "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND account = ?"
             .formatted(SAVED.formatted("origin.target"));
+    /** The origins of a recipient's shares, with each widened share that lacks their account. */
+    private static final String MISSING = """
+            FROM (SELECT DISTINCT ON (account) * FROM directory.origin
+                   WHERE target = ANY (?) AND space = ? AND account IS NOT NULL AND %s) AS giver, (%s) AS widened
+            WHERE NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = id OFFSET 0) AS same
+                               WHERE same.account = giver.account)""".formatted(IS_COUNTED, WIDENED);
+    private static final String LOCK_GIVERS = """
+            SELECT FROM directory.account WHERE account = ANY (ARRAY(SELECT DISTINCT giver.account %s))
+             ORDER BY account FOR NO KEY UPDATE""".formatted(MISSING);
     private static final String INHERIT = """
-            WITH giver AS (
-                SELECT DISTINCT ON (account) origin.* FROM directory.share,
-                       LATERAL (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS origin
-                 WHERE share.space = ? AND entry = ANY (?::bigint[] || ?::bigint[]) AND subject = ANY (?)
-                   AND origin.space = share.space AND account IS NOT NULL AND NOT needs_review AND %s)
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name, saved)
             SELECT kind, id, space, account, actor, client, false, credential, credential_kind, credential_name, %s
-              FROM giver, (%s) AS widened
-             WHERE NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = id OFFSET 0) AS same
-                                WHERE same.account = giver.account)"""
-            .formatted(IS_COUNTED, SAVED.formatted("id"), WIDENED + LOCKED);
+            %s""".formatted(SAVED.formatted("id"), MISSING);
+
+    /** A row of {@code right}; {@code share} is null if no share has given it. */
+    private record Grant(UUID share, long entry, boolean mayAdd, boolean mayChange, boolean mayDelete) {
+        static Grant of(ResultSet row) throws SQLException {
+            return new Grant(row.getObject(1, UUID.class), row.getLong(2), row.getBoolean(3), row.getBoolean(4),
+                    row.getBoolean(5));
+        }
+    }
 
     private final Connection connection;
     private final int space;
-    private final Array before;
+    private final List<Long> before;
     private final Caller mover;
 
-    private WidenedShares(Connection connection, int space, List<Long> before, Caller mover) throws SQLException {
+    private WidenedShares(Connection connection, int space, List<Long> before, Caller mover) {
         this.connection = connection;
         this.space = space;
-        this.before = array(before);
+        this.before = before;
         this.mover = mover;
     }
 
     /**
-     * Records that a file or folder has arrived at a path. Call it last: it may lock the mover's account. Throws
-     * UNAUTHENTICATED if the mover's credential or session has ended.
+     * Records that a file or folder has arrived at a path. Call it late: it may lock accounts, and limits later waits
+     * for locks. Throws UNAUTHENTICATED or FORBIDDEN if the mover has lost its access since its rights were checked.
      *
      * @param path   the entries of that path, from the top folder down. Their order matters only for a recipient
      * @param before the folders that were above it before
@@ -89,7 +105,7 @@ public final class WidenedShares {
     }
 
     private int record(List<Long> path) throws SQLException {
-        if (!exists(WIDENED + FIRST, space, array(path), before)) {
+        if (mover.isGuest() || !exists(WIDENED + FIRST, space, array(path), array(before))) {
             return 0;
         }
         boolean isMember = mover.isAdministrator() || exists(IS_MEMBER, mover.account().orElse(null), space);
@@ -101,17 +117,35 @@ public final class WidenedShares {
      * could delete anyway. The origins of its own shares answer for all: an intruder may have made it a recipient.
      */
     private int addRecipient(List<Long> path) throws SQLException {
-        Array subjects = mover.withoutLimit().subjects(connection);
-        Array entries = array(path);
-        Set<Long> tops = Set.copyOf(Sql.rows(connection, DELETABLE, row -> row.getLong(1), space, entries, subjects));
         Sql.run(connection, LIMIT_WAIT);
-        return addMover(path.stream().dropWhile(entry -> !tops.contains(entry)).toList())
-                + Sql.run(connection, INHERIT, space, entries, before, subjects, space, entries, before);
+        List<Grant> grants = Sql.rows(connection, GRANTS, Grant::of, space, array(path), array(before),
+                mover.withoutLimit().subjects(connection));
+        Array received = Sql.array(connection, "uuid", grants, Grant::share);
+        Object[] missing = {received, space, space, array(path), array(before)};
+        boolean isMissing = exists(LOCK_GIVERS, missing);
+        if (!allowsMove(grants, path) || exists(IS_SUSPENDED, received)) {
+            throw FORBIDDEN.because("the share that allowed this has just ended");
+        }
+        List<Long> tops = grants.stream().filter(Grant::mayDelete).map(Grant::entry).toList();
+        int rows = addMover(path.stream().dropWhile(entry -> !tops.contains(entry)).toList());
+        if (isMissing) {
+            Sql.run(connection, WIDENED + LOCKED, space, array(path), array(before));
+            rows += Sql.run(connection, INHERIT, missing);
+        }
+        return rows;
+    }
+
+    /** Whether the mover still has a right at the new place, and at the old one if that is in this space. */
+    private boolean allowsMove(List<Grant> grants, List<Long> path) {
+        long moved = path.get(path.size() - 1);
+        return grants.stream().anyMatch(grant -> (grant.mayAdd() || grant.mayChange()) && path.contains(grant.entry()))
+                && (before.isEmpty() || grants.stream().filter(Grant::mayChange).map(Grant::entry)
+                        .anyMatch(entry -> entry == moved || before.contains(entry)));
     }
 
     private int addMover(List<Long> entries) throws SQLException {
         Optional<UUID> account = Origins.account(connection, mover.actor());
-        Object[] values = {space, array(entries), before, account.orElse(null)};
+        Object[] values = {space, array(entries), array(before), account.orElse(null)};
         if (account.isEmpty() || !exists(WITHOUT_ORIGIN + FIRST, values)) {
             return 0;
         }

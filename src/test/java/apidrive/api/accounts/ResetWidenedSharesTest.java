@@ -8,14 +8,21 @@ import static apidrive.testing.TestAccounts.reset;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.origin.Suspension;
+import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An intruder who knows a colleague's link must not keep what they have brought within its reach. */
 class ResetWidenedSharesTest {
     private static final List<String> ALL_RIGHTS = List.of("see", "read", "add", "change", "delete");
+    private static final String IS_BLOCKING =
+            "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
 
     private static TestNode node;
     private static TestClient operator;
@@ -157,6 +166,24 @@ class ResetWidenedSharesTest {
         operator.signedOut().get(link).is(404);
         keepAll(isRecipientReset ? thief : owner);
         operator.signedOut().get(link).is(200);
+    }
+
+    @Test
+    void the_move_of_a_recipient_fails_if_its_share_is_suspended_meanwhile() {
+        String link = createLink(colleague, team + "/press/");
+        TestClient recipient = invite(operator, robbed + "-guest");
+        share(thief, team + "/", "With", robbed + "-guest", "Rights", ALL_RIGHTS);
+
+        CompletableFuture<Reply> move = new Database(node.directory().runner()).inTransaction(reset -> {
+            Suspension.ofAccount(reset, Accounts.lock(reset, robbed).id(), false);
+            CompletableFuture<Reply> started =
+                    CompletableFuture.supplyAsync(() -> recipient.post(top + "plans/file?move=press/plan"));
+            await().until(() -> started.isDone() || Sql.first(reset, IS_BLOCKING, row -> true).isPresent());
+            return started;
+        });
+
+        assertThat(move.join().status()).isIn(403, 404, 503);
+        operator.signedOut().get(link + "/plan").is(404);
     }
 
     @Test
