@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.WriteBudget;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
@@ -49,7 +50,7 @@ public final class Transactions {
         void on(Change change, Action action) throws SQLException;
 
         /** Runs before the transaction in which a space gets files from another. May wait, and throw BUSY. */
-        default void beforeTransferTo(String space) {
+        default void beforeTransferTo(String space, Owner client) {
         }
     }
 
@@ -174,7 +175,7 @@ public final class Transactions {
             requireAccess(connection, from, to, caller);
             return null;
         });
-        ownerCheck.beforeTransferTo(to.space());
+        ownerCheck.beforeTransferTo(to.space(), caller.owner());
         CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
             CancellableWork.CHANGE.begin(connection);

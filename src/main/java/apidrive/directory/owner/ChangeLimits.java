@@ -11,8 +11,8 @@ import apidrive.object.owner.OwnerLimits;
 /** Applies the limits of owners to changes of public spaces, and to moves. A final deletion is never refused. */
 public record ChangeLimits(OwnerLimits limits) implements Transactions.OwnerCheck {
     @Override
-    public void beforeTransferTo(String space) {
-        limits.admitTransfer(Owner.ofSpace(space));
+    public void beforeTransferTo(String space, Owner client) {
+        limits.admitTransfer(Owner.ofSpace(space), client);
     }
 
     @Override

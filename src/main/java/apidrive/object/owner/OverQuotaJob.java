@@ -4,14 +4,14 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import apidrive.cluster.status.Capacity;
 import apidrive.common.job.Job;
@@ -19,21 +19,25 @@ import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Leaves the last room of a drive to those who are within their quota. History, unfinished uploads and tiny files have
- * limits of their own, which add up to many quotas. So once half of the drive is used, all spaces together may exceed
- * their quotas only by as much as is still free: one client can write to many. Beyond that, each may exceed its quota
- * only by a twentieth of what is free. It runs on each node. Thread-safe.
+ * limits of their own, which add up to many quotas. So once half of the drive is used, a space may exceed its quota
+ * with all of them only by as much as is still free. It runs on each node. Thread-safe.
+ *
+ * <p>One client can write to many spaces. So when all together exceed their quotas by that much, a client that has
+ * itself uploaded that much may exceed none. Applying this to all clients was rejected: one could stop the others.
  */
 public final class OverQuotaJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(OverQuotaJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** A tiny file counts about 1 KB of rows in the directory, and its two chunks take 4 KB of slots. */
     private static final int ROOM_PER_ROW_BYTE = 4;
-    private static final int FREE_DIVISOR = 20;
+    private static final Duration UPLOADS_COUNT_FOR = Duration.ofDays(30);
     private static final String OVER_QUOTA = """
             WITH taken AS (
                 SELECT name, account, stored + parts + %1$d * COALESCE(counted + added, 0)
@@ -43,15 +47,24 @@ public final class OverQuotaJob implements Job {
                   LEFT JOIN (SELECT owner, sum(cost + %1$d * row_bytes) FROM directory.owner_usage GROUP BY owner)
                             AS outside (owner, bytes) ON outside.owner = 'account ' || account
                  WHERE account IS NOT NULL)
-            SELECT name, account FROM taken, (SELECT ?::bigint) AS drive (free)
-             WHERE (SELECT sum(excess) FROM taken WHERE excess > 0) > free AND excess > free / %2$d"""
-            .formatted(ROOM_PER_ROW_BYTE, FREE_DIVISOR);
+            SELECT name, account, excess FROM taken WHERE excess > 0""".formatted(ROOM_PER_ROW_BYTE);
+
+    private record Excess(Owner space, Owner account, long bytes) {
+    }
+
+    /** {@code excess} has the bytes beyond the quota, by the owner ids of spaces and of their accounts. */
+    private record Shortage(long freeBytes, Map<String, Long> excess) {
+        static final Shortage NONE = new Shortage(Long.MAX_VALUE, Map.of());
+    }
 
     private final Database directory;
     private final BooleanSupplier isDirectoryUp;
     private final Supplier<Capacity> capacity;
     private final Map<String, Long> runningBytes = new ConcurrentHashMap<>();  // by the owner id of the space
-    private volatile Set<String> refused = Set.of();  // owner ids of spaces and their accounts
+    /** By the owner id of an account; all strangers are one client. */
+    private final LoadingCache<String, LongAdder> uploadedBytes = Caffeine.newBuilder()
+            .expireAfterWrite(UPLOADS_COUNT_FOR).executor(Runnable::run).build(client -> new LongAdder());
+    private volatile Shortage shortage = Shortage.NONE;
 
     public OverQuotaJob(Database directory, BooleanSupplier isDirectoryUp, Supplier<Capacity> capacity) {
         this.directory = directory;
@@ -74,9 +87,9 @@ public final class OverQuotaJob implements Job {
         try {
             Capacity room = capacity.get();
             if (room.free() >= room.total() / 2) {
-                refused = Set.of();
+                shortage = Shortage.NONE;
             } else if (isDirectoryUp.getAsBoolean()) {
-                refused = ownersToRefuse(room.free());
+                shortage = findShortage(room.free());
             }
         } catch (SqlFailure | ProblemException e) {
             LOG.debug("the last known refusals apply, because the directory failed", e);
@@ -90,20 +103,35 @@ public final class OverQuotaJob implements Job {
         runningBytes.remove(space.id(), 0L);
     }
 
-    /** Throws QUOTA_EXCEEDED if the last step found that this space, or that of this account, takes too much. */
-    void requireAllowed(Owner owner) {
-        if (refused.contains(owner.id())) {
+    /**
+     * Counts bytes that a client adds to a space, or in the name of an account. Throws QUOTA_EXCEEDED instead if the
+     * last step found that this space, or that of this account, takes too much.
+     */
+    void admit(Owner owner, Owner client, long bytes) {
+        LongAdder uploaded = uploadedBytes.get(client.isStranger() ? Owner.STRANGERS : client.id());
+        Shortage last = shortage;
+        long allowed = uploaded.sum() > last.freeBytes() ? 0 : last.freeBytes();
+        if (last.excess().getOrDefault(owner.id(), 0L) > allowed) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and with earlier versions, trash and unfinished "
                     + "uploads, this space takes more than its quota; delete some of these for good, or ask an "
                     + "administrator for more space");
         }
+        uploaded.add(bytes);
     }
 
-    private Set<String> ownersToRefuse(long freeBytes) {
+    private Shortage findShortage(long freeBytes) {
         Map<String, Long> running = Map.copyOf(runningBytes);
-        List<List<Owner>> found = directory.rows(OVER_QUOTA,
-                row -> List.of(Owner.ofSpace(row.getString(1)), Owner.ofAccount(row.getObject(2, UUID.class))),
-                running.keySet().toArray(String[]::new), running.values().toArray(Long[]::new), freeBytes);
-        return found.stream().flatMap(List::stream).map(Owner::id).collect(Collectors.toSet());
+        List<Excess> found = directory.rows(OVER_QUOTA, row -> new Excess(Owner.ofSpace(row.getString(1)),
+                        Owner.ofAccount(row.getObject(2, UUID.class)), row.getLong(3)),
+                running.keySet().toArray(String[]::new), running.values().toArray(Long[]::new));
+        if (found.stream().mapToLong(Excess::bytes).sum() <= freeBytes) {
+            return Shortage.NONE;
+        }
+        Map<String, Long> byOwner = new HashMap<>();
+        for (Excess excess : found) {
+            byOwner.put(excess.space().id(), excess.bytes());
+            byOwner.put(excess.account().id(), excess.bytes());
+        }
+        return new Shortage(freeBytes, byOwner);
     }
 }

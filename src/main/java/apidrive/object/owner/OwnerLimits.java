@@ -32,7 +32,7 @@ public final class OwnerLimits {
     private static final double WITH_TRASH = 1.5;  // times the limit on rows
     /** Beyond the quota, so that small uploads get the exact answer of their commit. */
     private static final long RUNNING_TOLERANCE = 16 << 20;
-    /** What a stranger's file counts beyond its size: the rows of its root and of its last leaf. */
+    /** What a file takes beyond its size: the rows of its root and of its last leaf. */
     private static final long CHUNK_ROW_BYTES = 2 * Slots.room(0);
 
     private final StrangersShare share;
@@ -69,7 +69,8 @@ public final class OwnerLimits {
     }
 
     /** Checks a move to a space like an upload, because the bytes count against that space once they are deleted. */
-    public void admitTransfer(Owner space) {
+    public void admitTransfer(Owner space, Owner client) {
+        overQuota.admit(space, client, 0);
         deleted.requireAllowed(space);
     }
 
@@ -83,7 +84,7 @@ public final class OwnerLimits {
     }
 
     private Reservation reserveTogether(String group, Owner space, Owner client, long room, Supplier<Long> quota) {
-        overQuota.requireAllowed(space);  // also for an empty upload, which gets a chunk
+        overQuota.admit(space, client, CHUNK_ROW_BYTES);  // also for an empty upload, which gets a chunk
         Owner both = Owner.of(space.id() + "/" + group);
         boolean hasQuota = room != Long.MAX_VALUE;
         return new Reservation(Optional.of(new Reservation.Counter() {
@@ -91,7 +92,7 @@ public final class OwnerLimits {
             public void add(long bytes) {
                 deleted.requireAllowed(client);
                 deleted.requireAllowed(space);
-                overQuota.requireAllowed(space);
+                overQuota.admit(space, client, bytes);
                 if (hasQuota && !tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
                     throw QUOTA_EXCEEDED.because("the running uploads together do not fit into the quota; delete "
                             + "files, or ask an administrator for more space");
@@ -130,14 +131,14 @@ public final class OwnerLimits {
         if (isExempt(owner)) {
             return new Reservation(Optional.empty());
         }
-        overQuota.requireAllowed(owner);
+        overQuota.admit(owner, owner, CHUNK_ROW_BYTES);
         balances.read(owner);
         require(refusal(owner, cost(owner, length), meter::leased));
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
                 deleted.requireAllowed(owner);  // again: a client can have many uploads admitted before it sends
-                overQuota.requireAllowed(owner);
+                overQuota.admit(owner, owner, bytes);
                 begin(owner, bytes, this::refresh);
             }
 

@@ -68,16 +68,19 @@ class OverQuotaJobTest extends RowsOnly {
     }
 
     @Test
-    void spaces_that_together_exceed_their_quotas_by_what_is_free_may_each_do_so_only_a_little() {
-        put(ada, "ada/a", 90 * MB, 89 * MB);
-        put(bob, "bob/a", 90 * MB, 14 * MB);
-        leaveFree(84 * MB);
-        upload("ada", 1).close();
-
-        leaveFree(82 * MB);
-
-        assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+    void when_all_spaces_exceed_their_quotas_by_what_is_free_only_a_client_that_uploaded_that_much_stops() {
+        put(ada, "ada/a", 90 * MB, 50 * MB);
+        put(bob, "bob/a", 90 * MB, 50 * MB);
+        upload("ada", 90 * MB).close();
+        leaveFree(81 * MB);
         upload("bob", 1).close();
+
+        leaveFree(79 * MB);
+
+        assertThatThrownBy(() -> upload("bob", 1)).hasMessageContaining(REFUSAL);
+        assertThatThrownBy(() -> limits.admitTransfer(Owner.ofSpace("bob"), Owner.OPERATOR))
+                .hasMessageContaining(REFUSAL);
+        limits.reserveIn(Owner.ofSpace("bob"), bob.owner(), QUOTA, () -> QUOTA).add(1);
     }
 
     private void leaveFree(long bytes) {
