@@ -61,11 +61,12 @@ final class FolderMerge {
      * subfolder gets a row in the log too, because its recipients do not see the row of a folder above it.
      */
     static void run(Change change, long deleted, Found present) throws SQLException {
-        merge(change, deleted, present, List.of());
+        merge(change, deleted, present);
+        EntryPath merged = EntryPath.of(present);
+        MoveOrCopy.recordArrival(change, merged, MoveOrCopy.sharedInside(change, merged, present.last()), List.of());
     }
 
-    /** The shares of the folders {@code recorded} need no origin from this call. */
-    private static void merge(Change change, long deleted, Found present, List<Long> recorded) throws SQLException {
+    private static void merge(Change change, long deleted, Found present) throws SQLException {
         Connection connection = change.connection();
         int space = present.space();
         present.require(Right.ADD);
@@ -79,11 +80,10 @@ final class FolderMerge {
         Optional<Child> child = childAfter(connection, space, deleted, "");
         while (child.isPresent()) {
             String key = child.get().key();
-            merge(change, child.get().entry(), change.folder(present.path().child(key)), present.entries());
+            merge(change, child.get().entry(), change.folder(present.path().child(key)));
             child = childAfter(connection, space, deleted, key);
         }
         EntryRows.delete(connection, space, List.of(deleted), change.now());
-        MoveOrCopy.recordArrival(change, EntryPath.of(present), recorded);
     }
 
     /** One at a time, because the names of all subfolders may not fit into memory. */

@@ -15,6 +15,8 @@ import apidrive.directory.right.Right;
 
 /** The rules of moving and copying within one space. Each method is a part of a change. */
 public final class MoveOrCopy {
+    private static final String ONE_FOLDER = "SELECT ?::bigint";
+
     private MoveOrCopy() {
     }
 
@@ -61,7 +63,7 @@ public final class MoveOrCopy {
         EntryPath arrived = EntryPath.of(folder, newPath.key(), moved);
         change.log(Event.of(Action.MOVE, arrived).from(source.entryPath()));
         if (holder.isEmpty()) {  // otherwise only the bytes have arrived, as by an upload
-            recordArrival(change, arrived,
+            recordArrival(change, arrived, sharedInside(change, arrived, moved),
                     source.entryPath().entries().stream().filter(entry -> entry != moved).toList());
         }
         return newPath;
@@ -70,13 +72,21 @@ public final class MoveOrCopy {
     /**
      * Records the {@link WidenedShares} of a file or folder that was moved or restored.
      *
+     * @param inside see {@link #sharedInside}
      * @param before the folders of this space that were above it before
      */
-    public static void recordArrival(Change change, EntryPath at, List<Long> before) throws SQLException {
+    public static void recordArrival(Change change, EntryPath at, List<Long> inside, List<Long> before)
+            throws SQLException {
         if (!at.path().isPublic()) {
-            change.rows().add(
-                    WidenedShares.record(change.connection(), at.space(), at.entries(), before, change.caller()));
+            change.rows().add(WidenedShares.record(change.connection(), at.space(), at.entries(), inside, before,
+                    change.caller()));
         }
+    }
+
+    /** Returns the shared entries in {@code entry}, which arrives at this path. */
+    static List<Long> sharedInside(Change change, EntryPath at, long entry) throws SQLException {
+        return at.path().isPublic() || !at.path().isFolder() ? List.of()
+                : WidenedShares.sharedInside(change.connection(), at.space(), ONE_FOLDER, entry, change.caller());
     }
 
     /** Whether moving a file to the old name of a renamed one is a save. Renaming a file back is none. */

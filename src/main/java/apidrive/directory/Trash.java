@@ -277,7 +277,7 @@ public final class Trash {
         }
         EntryPath restored = EntryPath.of(folder, path.key(), number);
         change.log(Action.RESTORE, restored);
-        MoveOrCopy.recordArrival(change, restored, List.of());
+        MoveOrCopy.recordArrival(change, restored, MoveOrCopy.sharedInside(change, restored, number), List.of());
     }
 
     /** Takes an item off the list of the trash, so that its files count against the quota again. */

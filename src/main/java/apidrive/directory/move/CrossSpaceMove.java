@@ -66,7 +66,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         source.leaveInTrash(moved);
         source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
         target.log(arrival.event().withDetail(Event.OTHER_SPACE));
-        MoveOrCopy.recordArrival(target, EntryPath.of(folder), List.of());
+        MoveOrCopy.recordArrival(target, EntryPath.of(folder), List.of(), List.of());
         MovedShares.lockAccounts(target.connection(), arrival.shares());
     }
 

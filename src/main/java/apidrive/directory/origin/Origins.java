@@ -81,8 +81,9 @@ public final class Origins {
                                           credential_kind, credential_name)
             SELECT kind, unnest(?::uuid[]), space, account, actor, client, needs_review, credential, credential_kind,
                    credential_name
-              FROM directory.origin WHERE target = ? AND kind = 'share' AND space = ?
-               AND account IS NOT DISTINCT FROM ?::uuid""";
+              FROM (SELECT * FROM (SELECT * FROM directory.origin WHERE target = ? OFFSET 0) AS first
+                     WHERE kind = 'share' AND space = ? AND account IS NOT DISTINCT FROM ?::uuid
+                     ORDER BY number DESC LIMIT 1) AS newest""";
     private static final String COPY_OF_SHARES = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
                                           credential_kind, credential_name, created_at, first_space, saved)
@@ -186,7 +187,7 @@ public final class Origins {
         return account;
     }
 
-    /** Like {@link #add} for any number of shares of which the client's account is no origin, in a few statements. */
+    /** Like {@link #add} for any number of shares of which the client is no origin, in a few statements. */
     public static void addToShares(Connection connection, int space, List<UUID> shares, Audit.Actor actor)
             throws SQLException {
         addToShares(connection, space, shares, actor, Mode.ADD);

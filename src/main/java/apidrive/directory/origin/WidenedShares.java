@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.right.Caller;
+import com.google.common.collect.Iterables;
 
 /**
  * A file or folder that is moved or restored into a shared folder is shared too, with all that it gets later. A shared
@@ -29,10 +31,25 @@ public final class WidenedShares {
             SELECT id FROM directory.share
              WHERE space = ? AND entry = ANY (?) AND (entry <> ALL (?) OR subject = 'bucket')
             """;
+    /** A limited credential needs an origin of its own, because it can be suspended without a reset. */
+    private static final String IS_OF_MOVER = "account = ? AND (? OR credential = ?::uuid)";
     private static final String WITHOUT_ORIGIN = WIDENED + """
             AND NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS own
-                             WHERE own.account = ?)
-            """;
+                             WHERE %s)
+            """.formatted(IS_OF_MOVER);
+    /** Reads no folder in the usual case, a person's own space with only their own shares. */
+    private static final String SHARED_INSIDE = """
+            WITH RECURSIVE inside (space, entry, version) AS (
+                SELECT space, entry, NULL::integer FROM (SELECT ?::integer) AS given (space), (%s) AS folder (entry)
+                 WHERE EXISTS (SELECT FROM directory.share
+                                WHERE space = given.space AND (creator = ?::uuid) IS NOT TRUE)
+                 UNION
+                SELECT child.* FROM inside, LATERAL (
+                       SELECT space, entry, version FROM directory.entry
+                        WHERE space = inside.space AND parent = inside.entry ORDER BY key OFFSET 0) AS child
+                 WHERE inside.version IS NULL)
+            SELECT entry FROM inside
+             WHERE (SELECT true FROM directory.right WHERE space = inside.space AND entry = inside.entry LIMIT 1)""";
     private static final String FIRST = "LIMIT 1";
     private static final String LOCKED = "ORDER BY id FOR NO KEY UPDATE";
     private static final String IS_MEMBER = """
@@ -54,8 +71,8 @@ public final class WidenedShares {
             jsonb_strip_nulls(jsonb_build_object('IsWidened', true, 'Rights', (
                 SELECT saved -> 'Rights' FROM directory.origin AS other
                  WHERE other.target = %s AND needs_review LIMIT 1)))""";
-    private static final String MARK = "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND account = ?"
-            .formatted(SAVED.formatted("origin.target"));
+    private static final String MARK = "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND %s"
+            .formatted(SAVED.formatted("origin.target"), IS_OF_MOVER);
     /** The origins of a recipient's shares, with each widened share that lacks their account. */
     private static final String MISSING = """
             FROM (SELECT DISTINCT ON (account) * FROM directory.origin
@@ -92,44 +109,57 @@ public final class WidenedShares {
     }
 
     /**
+     * Returns those of some folders, and of all entries in them, whose shares {@link #record} must know.
+     *
+     * @param folders a constant query for their numbers, whose only parameter gets {@code value}
+     */
+    public static List<Long> sharedInside(Connection connection, int space, String folders, Object value, Caller mover)
+            throws SQLException {
+        return Sql.rows(connection, SHARED_INSIDE.formatted(folders), row -> row.getLong(1), space, value,
+                mover.account().filter(any -> !mover.limit().isLimited()).orElse(null));
+    }
+
+    /**
      * Records that a file or folder has arrived at a path. Call it late: it may lock accounts, and limits later waits
      * for locks. Throws UNAUTHENTICATED or FORBIDDEN if the mover has lost its access since its rights were checked.
      *
      * @param path   the entries of that path, from the top folder down. Their order matters only for a recipient
+     * @param inside see {@link #sharedInside}
      * @param before the folders that were above it before
      * @return the number of new rows
      */
-    public static int record(Connection connection, int space, List<Long> path, List<Long> before, Caller mover)
-            throws SQLException {
-        return new WidenedShares(connection, space, before, mover).record(path);
+    public static int record(Connection connection, int space, List<Long> path, List<Long> inside, List<Long> before,
+            Caller mover) throws SQLException {
+        return new WidenedShares(connection, space, before, mover)
+                .record(path, Stream.concat(path.stream(), inside.stream()).toList());
     }
 
-    private int record(List<Long> path) throws SQLException {
-        if (mover.isGuest() || !exists(WIDENED + FIRST, space, array(path), array(before))) {
+    private int record(List<Long> path, List<Long> reached) throws SQLException {
+        if (mover.isGuest() || !exists(WIDENED + FIRST, space, array(reached), array(before))) {
             return 0;
         }
         boolean isMember = mover.isAdministrator() || exists(IS_MEMBER, mover.account().orElse(null), space);
-        return isMember ? addMover(path) : addRecipient(path);
+        return isMember ? addMover(reached) : addRecipient(path, reached);
     }
 
     /**
      * A recipient could suspend shares on purpose, by resetting itself. So it answers only for those whose files it
      * could delete anyway. The origins of its own shares answer for all: an intruder may have made it a recipient.
      */
-    private int addRecipient(List<Long> path) throws SQLException {
+    private int addRecipient(List<Long> path, List<Long> reached) throws SQLException {
         Sql.run(connection, LIMIT_WAIT);
         List<Grant> grants = Sql.rows(connection, GRANTS, Grant::of, space, array(path), array(before),
                 mover.withoutLimit().subjects(connection));
         Array received = Sql.array(connection, "uuid", grants, Grant::share);
-        Object[] missing = {received, space, space, array(path), array(before)};
+        Object[] missing = {received, space, space, array(reached), array(before)};
         boolean isMissing = exists(LOCK_GIVERS, missing);
         if (!allowsMove(grants, path) || exists(IS_SUSPENDED, received)) {
             throw FORBIDDEN.because("the share that allowed this has just ended");
         }
         List<Long> tops = grants.stream().filter(Grant::mayDelete).map(Grant::entry).toList();
-        int rows = addMover(path.stream().dropWhile(entry -> !tops.contains(entry)).toList());
+        int rows = addMover(reached.stream().dropWhile(entry -> !tops.contains(entry)).toList());
         if (isMissing) {
-            Sql.run(connection, WIDENED + LOCKED, space, array(path), array(before));
+            Sql.run(connection, WIDENED + LOCKED, space, array(reached), array(before));
             rows += Sql.run(connection, INHERIT, missing);
         }
         return rows;
@@ -137,23 +167,29 @@ public final class WidenedShares {
 
     /** Whether the mover still has a right at the new place, and at the old one if that is in this space. */
     private boolean allowsMove(List<Grant> grants, List<Long> path) {
-        long moved = path.get(path.size() - 1);
         return grants.stream().anyMatch(grant -> (grant.mayAdd() || grant.mayChange()) && path.contains(grant.entry()))
                 && (before.isEmpty() || grants.stream().filter(Grant::mayChange).map(Grant::entry)
-                        .anyMatch(entry -> entry == moved || before.contains(entry)));
+                        .anyMatch(entry -> entry.equals(Iterables.getLast(path)) || before.contains(entry)));
     }
 
     private int addMover(List<Long> entries) throws SQLException {
         Optional<UUID> account = Origins.account(connection, mover.actor());
-        Object[] values = {space, array(entries), array(before), account.orElse(null)};
-        if (account.isEmpty() || !exists(WITHOUT_ORIGIN + FIRST, values)) {
+        if (account.isEmpty()) {
+            mover.actor().requireAccess(connection);  // a token that was just deleted has no creator either
+            return 0;
+        }
+        boolean isUnlimited = !mover.limit().isLimited();
+        UUID credential = mover.credential().orElse(null);
+        Object[] values = {space, array(entries), array(before), account.get(), isUnlimited, credential};
+        if (!exists(WITHOUT_ORIGIN + FIRST, values)) {
             return 0;
         }
         Sql.run(connection, LIMIT_WAIT);
         Origins.lockAccount(connection, mover.actor());
         List<UUID> shares = Sql.rows(connection, WITHOUT_ORIGIN + LOCKED, row -> row.getObject(1, UUID.class), values);
         Origins.addToShares(connection, space, shares, mover.actor(), Origins.Mode.WIDEN);
-        Sql.run(connection, MARK, Sql.array(connection, "uuid", shares, id -> id), account.get());
+        Sql.run(connection, MARK, Sql.array(connection, "uuid", shares, id -> id), account.get(), isUnlimited,
+                credential);
         return shares.size();
     }
 

@@ -94,6 +94,9 @@ public final class Rewinds {
                   FROM above)
             SELECT entry FROM directory.share WHERE space = ?
             INTERSECT (SELECT entry FROM above UNION ALL SELECT entry FROM move)""";
+    private static final String MOVED_FOLDERS = """
+            SELECT entry FROM directory.rewind_step
+             WHERE space = ? AND kind IN ('leave', 'place') AND right(key, 1) = '/'""";
 
     @FunctionalInterface
     private interface Reading<T> {
@@ -239,11 +242,17 @@ public final class Rewinds {
             Event start = Event.of(Action.REWIND, EntryPath.of(PathLookup.find(connection, folder, caller)))
                     .withDetail(past.moment().toString());
             ChangeTable.add(connection, caller, now, start);
-            List<Long> shared = Sql.rows(connection, WIDENED, row -> row.getLong(1), past.space(), past.space());
-            int origins = WidenedShares.record(connection, past.space(), shared, List.of(), caller);
+            int origins = recordWidenedShares(connection, past.space(), caller);
             RowUsage.add(connection, folder.space(), (1L + origins) * RowUsage.ROW_BYTES + start.textBytes());
         }
         return rewind;
+    }
+
+    /** Records them with the plan, because the job that runs it has no credential. Returns the number of new rows. */
+    private static int recordWidenedShares(Connection connection, int space, Caller caller) throws SQLException {
+        List<Long> shared = Sql.rows(connection, WIDENED, row -> row.getLong(1), space, space);
+        List<Long> inside = WidenedShares.sharedInside(connection, space, MOVED_FOLDERS, space, caller);
+        return WidenedShares.record(connection, space, shared, inside, List.of(), caller);
     }
 
     private static Rewind requireSame(Rewind running, FilePath folder, Instant moment) {

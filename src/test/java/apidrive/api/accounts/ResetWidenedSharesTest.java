@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.origin.Suspension;
 import apidrive.testing.Reply;
@@ -101,6 +102,37 @@ class ResetWidenedSharesTest {
         assertSuspendedUntilKept(link + "/wages/file", robbed);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rename", "restore", "rewind"})
+    void a_link_inside_a_folder_that_gets_its_path_is_suspended(String way) {
+        String link = createLink(colleague, team + "/press/old/file");
+        Instant before = Instant.now();
+        colleague.post(top + (way.equals("restore") ? "press/?trash" : "press/?move=news/")).ok();
+
+        switch (way) {
+            case "rename" -> thief.post(top + "news/?move=press/").ok();
+            case "restore" -> restoreOnlyItem();
+            default -> rewind(before);
+        }
+
+        assertSuspendedUntilKept(link, robbed);
+    }
+
+    @Test
+    void a_limited_credential_is_suspended_with_the_links_of_its_owner_that_it_widened() {
+        List<String> links = Stream.generate(() -> createLink(thief, team + "/press/old/")).limit(2).toList();
+        Document limited = thief.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "app",
+                "Space", team, "Path", "press/");
+        operator.signedOut().bearer(limited.text("Secret").orElseThrow())
+                .post(top + "press/wages/?move=press/old/wages/").is(200);
+
+        thief.ok("DELETE", "/api/drive/account/credentials/" + limited.text("Id").orElseThrow() + "?suspend=true");
+
+        links.forEach(link -> operator.signedOut().get(link + "/wages/file").is(404));
+        keepAll(thief);
+        links.forEach(link -> operator.signedOut().get(link + "/wages/file").is(200));
+    }
+
     @Test
     void a_restored_file_suspends_its_own_link() {
         String link = createLink(colleague, team + "/plans/file");
@@ -118,8 +150,7 @@ class ResetWidenedSharesTest {
         String link = createLink(colleague, team + "/press/");
         String other = createLink(colleague, team + "/plans/");
 
-        thief.post(top + "?rewind=" + before).ok();
-        await().until(() -> thief.get(top + "?rewind").one("IsFinished").equals("true"));
+        rewind(before);
 
         assertSuspendedUntilKept(link + "/wages/file", robbed);
         reset(operator, robbed);
@@ -208,6 +239,11 @@ class ResetWidenedSharesTest {
         reset(operator, robbed);
 
         operator.signedOut().get(link + "/old/news").is(200);
+    }
+
+    private void rewind(Instant moment) {
+        thief.post(top + "?rewind=" + moment).ok();
+        await().until(() -> thief.get(top + "?rewind").one("IsFinished").equals("true"));
     }
 
     private void restoreOnlyItem() {
