@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -20,15 +21,22 @@ public final class Bulkhead {
     /** The permission for one call to run. */
     public final class Permit implements AutoCloseable {
         private final FairQueue.Ticket ticket;
+        private final Optional<QueueState> transfer;
+        private final AtomicBoolean isClosed = new AtomicBoolean();
 
-        private Permit(FairQueue.Ticket ticket) {
+        private Permit(FairQueue.Ticket ticket, Optional<Client> client) {
             this.ticket = ticket;
+            this.transfer = client.filter(any -> isForTransfers).map(Client::queueState);
+            transfer.ifPresent(state -> state.addTransfers(1));
         }
 
         /** Releases the permit; does nothing the second time. */
         @Override
         public void close() {
-            ticket.release();
+            if (!isClosed.getAndSet(true)) {
+                transfer.ifPresent(state -> state.addTransfers(-1));
+                ticket.release();
+            }
         }
     }
 
@@ -88,7 +96,7 @@ public final class Bulkhead {
             ticket.release();
             throw BUSY.because(busyDetail, retryAfter);
         }
-        return new Permit(ticket);
+        return new Permit(ticket, client);
     }
 
     /** Runs {@code work} with a permit. Throws like {@link #acquire}. */

@@ -166,10 +166,11 @@ public final class FairQueue {
 
     /**
      * For each address that has waited five seconds for its first place, refuses one request that uses its place only
-     * to wait for a transfer. That loses no work, and keeps the queue moving however many addresses fill it.
+     * to wait: for the permit of a transfer, or without one for its client. That loses little work, and keeps the
+     * queue moving however many addresses fill it.
      */
     public void evictIdleClients() {
-        chooseIdleClients().forEach(client -> client.cancel(BUSY.because("too many transfers are waiting", RETRY)));
+        chooseIdleClients().forEach(client -> client.cancel(BUSY.because("too many requests are waiting", RETRY)));
     }
 
     public synchronized int running() {
@@ -256,14 +257,17 @@ public final class FairQueue {
     private synchronized List<Client> chooseIdleClients() {
         long starving = waiting.stream().filter(ticket -> ticket.address.places() == 0 && hasWaitedLong(ticket))
                 .map(ticket -> ticket.address).distinct().count();
-        List<Ticket> idle = running.stream()
-                .filter(ticket -> ticket.client.filter(client -> client.queueState().awaitsTransfer()).isPresent())
+        List<Ticket> idle = running.stream().filter(ticket -> ticket.client.filter(FairQueue::isIdle).isPresent())
                 .sorted(Comparator.comparingLong(ticket -> ticket.enteredAt)).limit(starving).toList();
         for (Ticket ticket : idle) {
             ticket.isEvicted = true;
             ticket.nextCancellationAt = System.nanoTime() + TOLERATED_LAG.toNanos();
         }
         return idle.stream().map(ticket -> ticket.client.orElseThrow()).toList();
+    }
+
+    private static boolean isIdle(Client client) {
+        return client.queueState().awaitsTransfer() || !client.queueState().isTransfer() && !client.lag().isZero();
     }
 
     private synchronized List<Client> chooseSlowClients() {

@@ -1,7 +1,10 @@
 package apidrive.common.batch;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 /** What one request tells the queues while its route runs. Thread-safe. */
 public final class QueueState {
+    private final AtomicInteger transfers = new AtomicInteger();
     private volatile String principal = "";
     private volatile boolean awaitsTransfer;
 
@@ -17,6 +20,15 @@ public final class QueueState {
     /** Whether the request has been waiting for a while for the permit of a transfer. */
     boolean awaitsTransfer() {
         return awaitsTransfer;
+    }
+
+    /** Whether the request holds the permit of a transfer. */
+    boolean isTransfer() {
+        return transfers.get() > 0;
+    }
+
+    void addTransfers(int permits) {
+        transfers.addAndGet(permits);
     }
 
     void setAwaitsTransfer(boolean awaits) {

@@ -175,20 +175,24 @@ class FairQueueTest {
     }
 
     @Test
-    void a_request_that_only_waits_for_a_transfer_gives_its_place_to_a_starving_address() {
-        for (String address : List.of("sending", "idle", "also sending", "idle later", "starving")) {
-            FixedClient client = new FixedClient(address, "", Duration.ZERO, cancelled);
-            client.queueState().setAwaitsTransfer(address.startsWith("idle"));
+    void requests_that_only_wait_give_their_places_to_starving_addresses() {
+        for (String address : List.of("slow transfer", "computing", "queued", "slow document", "x", "y", "z")) {
+            Duration lag = Duration.ofSeconds(address.startsWith("slow") ? 1 : 0);
+            FixedClient client = new FixedClient(address, "", lag, cancelled);
+            Bulkhead.Permit permit = client.serve(new Bulkhead("uploads", 1)::acquire);
+            if (!address.equals("slow transfer")) {
+                permit.close();
+            }
+            client.queueState().setAwaitsTransfer(address.equals("queued"));
             queue.enter(Optional.of(client));
         }
-        assertThat(queue.waiting()).isOne();
 
         Threads.await(Duration.ofSeconds(20), FairQueue.CHECK_INTERVAL, () -> {
             queue.evictIdleClients();
-            return !cancelled.isEmpty();
+            return cancelled.size() >= 2;
         });
 
-        assertThat(cancelled).containsExactly("idle");
+        assertThat(cancelled).containsExactlyInAnyOrder("queued", "slow document");
     }
 
     private static FairQueue.Ticket enterAs(FairQueue into, String principal, String address) {
