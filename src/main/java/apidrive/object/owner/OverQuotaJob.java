@@ -37,7 +37,10 @@ public final class OverQuotaJob implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** A tiny file counts about 1 KB of rows in the directory, and its two chunks take 4 KB of slots. */
     private static final int ROOM_PER_ROW_BYTE = 4;
+    /** The bytes of strangers count tenfold, because one client can be a stranger in many spaces. */
+    private static final int STRANGER_FACTOR = 10;
     private static final Duration UPLOADS_COUNT_FOR = Duration.ofDays(30);
+    private static final int MAX_CLIENTS = 20_000;
     private static final String OVER_QUOTA = """
             WITH taken AS (
                 SELECT name, account, stored + parts + %1$d * COALESCE(counted + added, 0)
@@ -61,9 +64,10 @@ public final class OverQuotaJob implements Job {
     private final BooleanSupplier isDirectoryUp;
     private final Supplier<Capacity> capacity;
     private final Map<String, Long> runningBytes = new ConcurrentHashMap<>();  // by the owner id of the space
-    /** By the owner id of an account; all strangers are one client. */
+    /** By the owner id of an account; for strangers, by that of the space. */
     private final LoadingCache<String, LongAdder> uploadedBytes = Caffeine.newBuilder()
-            .expireAfterWrite(UPLOADS_COUNT_FOR).executor(Runnable::run).build(client -> new LongAdder());
+            .expireAfterWrite(UPLOADS_COUNT_FOR).maximumSize(MAX_CLIENTS).executor(Runnable::run)
+            .build(client -> new LongAdder());
     private volatile Shortage shortage = Shortage.NONE;
 
     public OverQuotaJob(Database directory, BooleanSupplier isDirectoryUp, Supplier<Capacity> capacity) {
@@ -108,7 +112,7 @@ public final class OverQuotaJob implements Job {
      * last step found that this space, or that of this account, takes too much.
      */
     void admit(Owner owner, Owner client, long bytes) {
-        LongAdder uploaded = uploadedBytes.get(client.isStranger() ? Owner.STRANGERS : client.id());
+        LongAdder uploaded = uploadedBy(client, owner);
         Shortage last = shortage;
         long allowed = uploaded.sum() > last.freeBytes() ? 0 : last.freeBytes();
         if (last.excess().getOrDefault(owner.id(), 0L) > allowed) {
@@ -116,7 +120,20 @@ public final class OverQuotaJob implements Job {
                     + "uploads, this space takes more than its quota; delete some of these for good, or ask an "
                     + "administrator for more space");
         }
-        uploaded.add(bytes);
+        uploaded.add(client.isStranger() ? STRANGER_FACTOR * bytes : bytes);
+    }
+
+    /** Checks a move from another space, whose size is not known yet. Throws QUOTA_EXCEEDED. */
+    void admitMove(Owner space, Owner client) {
+        admit(space, client, 0);
+        if (uploadedBy(client, space).sum() > shortage.freeBytes()) {
+            throw QUOTA_EXCEEDED.because("the drive is short of room, and you have lately uploaded more than is free; "
+                    + "upload the files to the other space instead, or ask an administrator for more space");
+        }
+    }
+
+    private LongAdder uploadedBy(Owner client, Owner space) {
+        return uploadedBytes.get(client.isStranger() ? space.id() : client.id());
     }
 
     private Shortage findShortage(long freeBytes) {

@@ -70,7 +70,7 @@ public final class OwnerLimits {
 
     /** Checks a move to a space like an upload, because the bytes count against that space once they are deleted. */
     public void admitTransfer(Owner space, Owner client) {
-        overQuota.admit(space, client, 0);
+        overQuota.admitMove(space, client);
         deleted.requireAllowed(space);
     }
 
@@ -170,6 +170,7 @@ public final class OwnerLimits {
         if (refusal(owner, bytes, meter::used).isPresent() && leases.has(owner, id, writeConcern.copies())) {
             return () -> { };
         }
+        overQuota.admit(owner, owner, bytes);
         begin(owner, bytes, () -> {
             synchronized (counting) {
                 if (meter.hasUncounted(owner)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 import apidrive.cluster.status.Capacity;
 import apidrive.common.owner.Owner;
@@ -81,6 +82,21 @@ class OverQuotaJobTest extends RowsOnly {
         assertThatThrownBy(() -> limits.admitTransfer(Owner.ofSpace("bob"), Owner.OPERATOR))
                 .hasMessageContaining(REFUSAL);
         limits.reserveIn(Owner.ofSpace("bob"), bob.owner(), QUOTA, () -> QUOTA).add(1);
+    }
+
+    @Test
+    void the_uploads_of_strangers_count_only_in_their_space() {
+        Owner stranger = Owner.ofAddress("192.0.2.1/32", false);
+        Consumer<String> drop = space ->
+                limits.reserveIn(Owner.ofSpace(space), stranger, QUOTA, () -> QUOTA).add(8 * MB);
+        put(ada, "ada/a", 90 * MB, 50 * MB);
+        put(bob, "bob/a", 90 * MB, 50 * MB);
+        drop.accept("ada");
+
+        leaveFree(79 * MB);
+
+        assertThatThrownBy(() -> drop.accept("ada")).hasMessageContaining(REFUSAL);
+        drop.accept("bob");
     }
 
     private void leaveFree(long bytes) {
