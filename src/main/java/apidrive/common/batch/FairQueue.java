@@ -257,8 +257,10 @@ public final class FairQueue {
     private synchronized List<Client> chooseIdleClients() {
         long starving = waiting.stream().filter(ticket -> ticket.address.places() == 0 && hasWaitedLong(ticket))
                 .map(ticket -> ticket.address).distinct().count();
-        List<Ticket> idle = running.stream().filter(ticket -> ticket.client.filter(FairQueue::isIdle).isPresent())
-                .sorted(Comparator.comparingLong(ticket -> ticket.enteredAt)).limit(starving).toList();
+        List<Ticket> idle = running.stream().filter(ticket -> ticket.cancellations < MAX_CANCELLATIONS)
+                .filter(ticket -> ticket.client.filter(FairQueue::isIdle).isPresent())
+                .sorted(Comparator.comparingLong(ticket -> ticket.enteredAt)).limit(starving)
+                .filter(ticket -> !ticket.isEvicted).toList();
         for (Ticket ticket : idle) {
             ticket.isEvicted = true;
             ticket.nextCancellationAt = System.nanoTime() + TOLERATED_LAG.toNanos();
