@@ -45,6 +45,9 @@ public final class Suspension {
                 SELECT FROM directory.share JOIN directory.space USING (space) JOIN directory.account USING (account)
                  WHERE (share.space, share.id) = (origin.space, origin.share) AND is_group AND creator IS NOT NULL))
             """;
+    /** An account that has only widened a share does not answer for its recipient, so that row replaces no other. */
+    private static final String COVERS =
+            "(same.saved -> 'IsWidened' IS NULL OR origin.saved -> 'IsWidened' IS NOT NULL)";
     private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + OUTLIVES);
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
@@ -90,8 +93,9 @@ public final class Suspension {
                    SELECT FROM directory.origin AS same
                     WHERE (same.kind, same.target, same.space, same.account)
                           = (new_kind, origin.target, origin.space, heir.account)
-                      AND (origin.first_space IS NULL OR same.first_space = origin.first_space))"""
-            .formatted(OUTLIVES, Origins.MANAGES);
+                      AND (origin.first_space IS NULL OR same.first_space = origin.first_space) AND %s)
+             ORDER BY new_kind, target, space, heir.account, first_space, saved -> 'IsWidened' NULLS FIRST"""
+            .formatted(OUTLIVES, Origins.MANAGES, COVERS);
     /**
      * A running reset of an heir sees no origin that it is just inheriting. This lock makes it wait, or waits for it.
      * It comes after the slow statements, because the heirs can set nothing up until the commit.
@@ -134,7 +138,9 @@ public final class Suspension {
               FROM heir JOIN directory.origin USING (number)
              WHERE heir.account IS NOT NULL AND NOT EXISTS (
                    SELECT FROM directory.origin AS same
-                    WHERE (same.target, same.space, same.account) = (origin.target, origin.space, heir.account))""";
+                    WHERE (same.target, same.space, same.account) = (origin.target, origin.space, heir.account)
+                      AND %s)
+             ORDER BY target, heir.account, saved -> 'IsWidened' NULLS FIRST""".formatted(COVERS);
     private static final String SHOW_ROLES = """
             INSERT INTO directory.origin (kind, target, space, actor, client, needs_review, credential_kind,
                                           credential_name, created_at)

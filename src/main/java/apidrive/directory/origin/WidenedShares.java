@@ -28,7 +28,7 @@ public final class WidenedShares {
 
     /** The policy of a bucket may open only some paths, so a move within the bucket counts. */
     private static final String WIDENED = """
-            SELECT id FROM directory.share
+            SELECT id, space FROM directory.share
              WHERE space = ? AND entry = ANY (?) AND (entry <> ALL (?) OR subject = 'bucket')
             """;
     /** A limited credential needs an origin of its own, because it can be suspended without a reset. */
@@ -58,7 +58,7 @@ public final class WidenedShares {
                    SELECT group_id FROM directory.membership WHERE member = mover.id AND role <> 'viewer'))""";
     /** The lock keeps an intruder from deleting a share, and so its origins, while its recipient uses it. */
     private static final String GRANTS = """
-            SELECT id, entry, may_add, may_change, may_delete
+            SELECT id, entry, may_add, may_change, may_delete, subject
               FROM directory.right AS granted LEFT JOIN directory.share USING (space, entry, subject)
              WHERE space = ? AND entry = ANY (?::bigint[] || ?::bigint[]) AND subject = ANY (?)
                AND (may_add OR may_change OR may_delete OR may_read) AND (ends_at IS NULL OR ends_at > now())
@@ -73,10 +73,18 @@ public final class WidenedShares {
                  WHERE other.target = %s AND needs_review LIMIT 1)))""";
     private static final String MARK = "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND %s"
             .formatted(SAVED.formatted("origin.target"), IS_OF_MOVER);
-    /** The origins of a recipient's shares, with each widened share that lacks their account. */
+    /**
+     * The origins of a recipient's shares, and of its roles in the groups that have received them, with each widened
+     * share that lacks their account.
+     */
     private static final String MISSING = """
-            FROM (SELECT DISTINCT ON (account) * FROM directory.origin
-                   WHERE target = ANY (?) AND space = ? AND account IS NOT NULL AND %s) AS giver, (%s) AS widened
+            FROM (SELECT DISTINCT ON (account) *, CASE kind WHEN 'role' THEN space ELSE first_space END AS source
+                    FROM directory.origin
+                   WHERE target = ANY (?::uuid[] || ?::uuid) AND account IS NOT NULL AND %s
+                     AND (kind = 'share' AND space = ? OR kind = 'role'
+                          AND ?::text[] @> ARRAY(SELECT 'account ' || account FROM directory.space
+                                                  WHERE space = origin.space)))
+                 AS giver, (%s) AS widened
             WHERE NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = id OFFSET 0) AS same
                                WHERE same.account = giver.account)""".formatted(IS_COUNTED, WIDENED);
     private static final String LOCK_GIVERS = """
@@ -84,15 +92,17 @@ public final class WidenedShares {
              ORDER BY account FOR NO KEY UPDATE""".formatted(MISSING);
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
-                                          credential_kind, credential_name, saved)
-            SELECT kind, id, space, account, actor, client, false, credential, credential_kind, credential_name, %s
+                                          credential_kind, credential_name, first_space, saved)
+            SELECT 'share', id, widened.space, account, actor, client, false, credential, credential_kind,
+                   credential_name, source, %s
             %s""".formatted(SAVED.formatted("id"), MISSING);
 
     /** A row of {@code right}; {@code share} is null if no share has given it. */
-    private record Grant(UUID share, long entry, boolean mayAdd, boolean mayChange, boolean mayDelete) {
+    private record Grant(UUID share, long entry, boolean mayAdd, boolean mayChange, boolean mayDelete,
+            String subject) {
         static Grant of(ResultSet row) throws SQLException {
             return new Grant(row.getObject(1, UUID.class), row.getLong(2), row.getBoolean(3), row.getBoolean(4),
-                    row.getBoolean(5));
+                    row.getBoolean(5), row.getString(6));
         }
     }
 
@@ -138,8 +148,23 @@ public final class WidenedShares {
         if (mover.isGuest() || !exists(WIDENED + FIRST, space, array(reached), array(before))) {
             return 0;
         }
-        boolean isMember = mover.isAdministrator() || exists(IS_MEMBER, mover.account().orElse(null), space);
-        return isMember ? addMover(reached) : addRecipient(path, reached);
+        if (!isMember()) {
+            return addRecipient(path, reached);
+        }
+        int rows = addMover(reached);
+        requireStill(isMember() && mover.actor().hasAccess(connection));
+        return rows;
+    }
+
+    private boolean isMember() throws SQLException {
+        return mover.isAdministrator() || exists(IS_MEMBER, mover.account().orElse(null), space);
+    }
+
+    /** Call it last. An intruder could otherwise end a right during the move, so that no account answers for it. */
+    private static void requireStill(boolean isAllowed) {
+        if (!isAllowed) {
+            throw FORBIDDEN.because("your right to do this has just ended");
+        }
     }
 
     /**
@@ -151,17 +176,17 @@ public final class WidenedShares {
         List<Grant> grants = Sql.rows(connection, GRANTS, Grant::of, space, array(path), array(before),
                 mover.withoutLimit().subjects(connection));
         Array received = Sql.array(connection, "uuid", grants, Grant::share);
-        Object[] missing = {received, space, space, array(reached), array(before)};
+        Object[] missing = {received, mover.account().orElse(null), space,
+                Sql.array(connection, "text", grants, Grant::subject), space, array(reached), array(before)};
         boolean isMissing = exists(LOCK_GIVERS, missing);
-        if (!allowsMove(grants, path) || exists(IS_SUSPENDED, received)) {
-            throw FORBIDDEN.because("the share that allowed this has just ended");
-        }
         List<Long> tops = grants.stream().filter(Grant::mayDelete).map(Grant::entry).toList();
         int rows = addMover(reached.stream().dropWhile(entry -> !tops.contains(entry)).toList());
         if (isMissing) {
             Sql.run(connection, WIDENED + LOCKED, space, array(reached), array(before));
             rows += Sql.run(connection, INHERIT, missing);
         }
+        requireStill(allowsMove(grants, path) && !exists(IS_SUSPENDED, received) && mover.withoutLimit()
+                .subjectList(connection).containsAll(grants.stream().map(Grant::subject).toList()));
         return rows;
     }
 
@@ -175,7 +200,6 @@ public final class WidenedShares {
     private int addMover(List<Long> entries) throws SQLException {
         Optional<UUID> account = Origins.account(connection, mover.actor());
         if (account.isEmpty()) {
-            mover.actor().requireAccess(connection);  // a token that was just deleted has no creator either
             return 0;
         }
         boolean isUnlimited = !mover.limit().isLimited();

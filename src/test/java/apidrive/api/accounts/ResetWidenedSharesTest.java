@@ -218,6 +218,33 @@ class ResetWidenedSharesTest {
     }
 
     @Test
+    void the_move_of_a_recipient_through_a_group_counts_for_the_manager_who_added_it() {
+        String project = "colleague/" + robbed + "/";
+        Stream.of("press/file", "plans/file").forEach(path -> colleague.write(FILES + project + path, "x"));
+        String link = createLink(colleague, project + "press/") + "/plans/file";
+        share(colleague, project, "With", team, "Rights", ALL_RIGHTS);
+        addEditor("-added").post(FILES + project + "plans/?move=" + robbed + "/press/plans/").is(200);
+        operator.signedOut().get(link).is(200);
+
+        reset(operator, robbed);
+
+        operator.signedOut().get(link).is(404);
+    }
+
+    @Test
+    void widening_the_share_of_a_removed_member_does_not_hide_the_moves_of_its_recipient() {
+        String link = createLink(colleague, team + "/press/old/") + "/wages/file";
+        TestClient recipient = invite(operator, robbed + "-guest");
+        share(addEditor("-added"), team + "/press/", "With", robbed + "-guest", "Rights", ALL_RIGHTS);
+        thief.post(top + "plans/file?move=press/decoy").is(200);
+        thief.ok("DELETE", "/api/drive/groups/" + team + "/members/" + robbed + "-added");
+
+        recipient.post(top + "press/wages/?move=press/old/wages/").is(200);
+
+        assertSuspendedUntilKept(link, robbed);
+    }
+
+    @Test
     void a_recipient_cannot_suspend_a_link_above_its_share() {
         String link = createLink(colleague, team + "/press/") + "/old/file";
         TestClient recipient = invite(operator, robbed + "-guest");
@@ -239,6 +266,12 @@ class ResetWidenedSharesTest {
         reset(operator, robbed);
 
         operator.signedOut().get(link + "/old/news").is(200);
+    }
+
+    private TestClient addEditor(String suffix) {
+        TestClient editor = invite(operator, robbed + suffix);
+        thief.ok("PUT", "/api/drive/groups/" + team + "/members/" + robbed + suffix, "Role", "editor");
+        return editor;
     }
 
     private void rewind(Instant moment) {
