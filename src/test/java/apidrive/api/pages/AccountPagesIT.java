@@ -198,6 +198,22 @@ class AccountPagesIT {
     }
 
     @Test
+    void the_review_says_why_the_link_of_a_colleague_is_suspended() {
+        TestClient operator = TestAccounts.administrator(node);
+        TestClient mover = TestAccounts.invite(operator, "mona");
+        mover.write(TestFiles.FILES + "mona/press/news.txt", "news");
+        TestFiles.createLink(operator, "mona/press/");
+        mover.post(TestFiles.FILES + "mona/press/?move=wages/").ok();
+        TestAccounts.reset(operator, "mona");
+
+        open("/account/#review");
+        browser.type("name", "mona", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+
+        browser.awaitText("Files were first moved, renamed or restored here");
+        browser.assertFitsAndIsAccessible("account-review-moved");
+    }
+
+    @Test
     void the_pages_show_what_a_lifecycle_rule_has_deleted_and_let_the_owner_remove_it() {
         try (TestS3 s3 = TestS3.on(node, "lena")) {
             s3.client().createBucket(create -> create.bucket("logs"));
