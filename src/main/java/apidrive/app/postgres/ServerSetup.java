@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ final class ServerSetup {
     private static final int MIN_SEGMENTS = 2;  // PostgreSQL's minimum
     private static final int MAX_SEGMENTS = 128;
     private static final int TEMPORARY_DIVISOR = 16;  // of the free space, for the sorts of each connection
+    private static final int PORT_ATTEMPTS = 100;
     private static final int MIN_TEMPORARY_MIB = 1 << 10;
     private static final int MAX_TEMPORARY_MIB = 1 << 20;  // PostgreSQL accepts less than 2 TiB
 
@@ -99,7 +101,7 @@ final class ServerSetup {
 
     private int choosePort(List<Integer> ports) throws IOException {
         String address = plan.exposure().map(ServerPlan.Exposure::address).orElse(LOCAL_HOST);
-        for (int port : ports) {
+        for (int port : withRetries(ports)) {
             try (ServerSocket socket =
                     new ServerSocket(port, 1, address.equals("*") ? null : InetAddress.getByName(address))) {
                 InetAddress local = InetAddress.getByName(LOCAL_HOST);  // the server listens there too
@@ -112,6 +114,12 @@ final class ServerSetup {
             }
         }
         throw new IOException("the port " + ports.get(0) + " of " + address + " cannot be opened");
+    }
+
+    /** For the port 0, the system can choose one that is free at the address, but taken on loopback. */
+    private static List<Integer> withRetries(List<Integer> ports) {
+        return ports.stream().flatMap(port -> Collections.nCopies(port == 0 ? PORT_ATTEMPTS : 1, port).stream())
+                .toList();
     }
 
     /** Returns the options of {@code postgres}. */
