@@ -56,6 +56,10 @@ public final class WidenedShares {
             SELECT FROM directory.space, (SELECT ?::uuid) AS mover (id)
              WHERE space = ? AND (account = mover.id OR account IN (
                    SELECT group_id FROM directory.membership WHERE member = mover.id AND role <> 'viewer'))""";
+    /** One statement, because a token can be deleted and imported again. */
+    private static final String IS_OPERATORS_TOKEN = """
+            SELECT FROM directory.credential WHERE id = ? AND NOT is_suspended
+               AND NOT EXISTS (SELECT FROM directory.origin WHERE token = id AND account IS NOT NULL)""";
     /** The lock keeps an intruder from deleting a share, and so its origins, while its recipient uses it. */
     private static final String GRANTS = """
             SELECT id, entry, may_add, may_change, may_delete, subject
@@ -200,6 +204,7 @@ public final class WidenedShares {
     private int addMover(List<Long> entries) throws SQLException {
         Optional<UUID> account = Origins.account(connection, mover.actor());
         if (account.isEmpty()) {
+            requireStill(mover.credential().isEmpty() || exists(IS_OPERATORS_TOKEN, mover.credential().get()));
             return 0;
         }
         boolean isUnlimited = !mover.limit().isLimited();
