@@ -33,8 +33,12 @@ import apidrive.directory.secret.Secret;
 public final class JoinTokens {
     private static final String ADVICE = "; create a new one on the admin page or with 'apidrive join-token'";
     private static final String DIRECTORY = "SELECT id FROM directory.identity";
+    /** A used token stays as long as the audit log, so that a reset shows its server. */
     private static final String DELETE_OLD = """
-            WITH old AS (DELETE FROM directory.join_token WHERE ends_at < now() - interval '30 days' RETURNING id)
+            WITH old AS (
+                DELETE FROM directory.join_token
+                 WHERE ends_at < now() - CASE WHEN used_by IS NULL THEN interval '30 days' ELSE interval '1 year' END
+                RETURNING id)
             DELETE FROM directory.origin WHERE target IN (SELECT id FROM old) AND kind = 'join-token'""";
     private static final String CREATE = """
             INSERT INTO directory.join_token (id, hash, is_for_storage, ends_at)

@@ -1,5 +1,8 @@
 package apidrive.directory.move;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -8,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 import apidrive.directory.EntryRows;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
@@ -104,6 +108,12 @@ public final class Renames {
 
     /** A client that sends the account's password has neither a credential nor a session. Null without sign-in. */
     private static UUID credential(Caller caller) {
-        return caller.credential().or(caller::session).or(caller::account).orElse(null);
+        return caller.credential().or(() -> caller.session().map(Renames::hash)).or(caller::account).orElse(null);
+    }
+
+    /** No dump may have the id of a session: with the master key, that is enough to sign a JWT. */
+    private static UUID hash(UUID session) {
+        ByteBuffer hash = ByteBuffer.wrap(Digest.of(session.toString().getBytes(UTF_8)).bytes());
+        return new UUID(hash.getLong(), hash.getLong());
     }
 }

@@ -1236,6 +1236,17 @@ class ResetTest {
     }
 
     @Test
+    void a_rename_puts_no_id_of_a_session_into_the_dumps() {
+        TestClient person = invite(admin, "renamer");
+        person.write(FILES + "renamer/draft", "text");
+
+        person.post(FILES + "renamer/draft?move=final").is(200);
+
+        assertThat(database.number("SELECT count(*) FROM directory.place JOIN directory.session ON id = renamed_by"))
+                .isZero();
+    }
+
+    @Test
     void a_plain_change_of_the_password_suspends_nothing() {
         TestClient lou = invite(admin, "lou");
         String link = createLink(lou, "lou/");
