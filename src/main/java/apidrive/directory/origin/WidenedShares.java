@@ -37,19 +37,26 @@ public final class WidenedShares {
             AND NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS own
                              WHERE %s)
             """.formatted(IS_OF_MOVER);
-    /** Reads no folder in the usual case, a person's own space with only their own shares. */
+    /**
+     * Reads no folder in the usual case, a space with only the mover's shares. It groups instead of joining, because
+     * a nested loop would compare each folder with each share.
+     */
     private static final String SHARED_INSIDE = """
-            WITH RECURSIVE inside (space, entry, version) AS (
-                SELECT space, entry, NULL::integer FROM (SELECT ?::integer) AS given (space), (%s) AS folder (entry)
-                 WHERE EXISTS (SELECT FROM directory.share
-                                WHERE space = given.space AND (creator = ?::uuid) IS NOT TRUE)
+            WITH RECURSIVE given AS MATERIALIZED (
+                SELECT space FROM directory.share WHERE space = ? AND (creator = ?::uuid) IS NOT TRUE LIMIT 1),
+            folder (space, entry) AS (
+                SELECT * FROM given, (%s) AS top
                  UNION
-                SELECT child.* FROM inside, LATERAL (
-                       SELECT space, entry, version FROM directory.entry
-                        WHERE space = inside.space AND parent = inside.entry ORDER BY key OFFSET 0) AS child
-                 WHERE inside.version IS NULL)
-            SELECT entry FROM inside
-             WHERE (SELECT true FROM directory.right WHERE space = inside.space AND entry = inside.entry LIMIT 1)""";
+                SELECT child.* FROM folder, LATERAL (
+                       SELECT space, entry FROM directory.entry
+                        WHERE space = folder.space AND parent = folder.entry AND right(key, 1) = '/'
+                       OFFSET 0) AS child)
+            SELECT unnest(array_remove(array_agg(DISTINCT shared), NULL)) FROM (
+                SELECT entry, NULL::bigint FROM folder
+                 UNION ALL
+                SELECT (SELECT parent FROM directory.entry WHERE space = share.space AND entry = share.entry), entry
+                  FROM directory.share WHERE space = (SELECT space FROM given)) AS found (parent, shared)
+             GROUP BY parent HAVING bool_or(shared IS NULL)""";
     private static final String FIRST = "LIMIT 1";
     private static final String LOCKED = "ORDER BY id FOR NO KEY UPDATE";
     private static final String IS_MEMBER = """
@@ -123,14 +130,14 @@ public final class WidenedShares {
     }
 
     /**
-     * Returns those of some folders, and of all entries in them, whose shares {@link #record} must know.
+     * Returns the entries below some folders whose shares {@link #record} must know.
      *
      * @param folders a constant query for their numbers, whose only parameter gets {@code value}
      */
     public static List<Long> sharedInside(Connection connection, int space, String folders, Object value, Caller mover)
             throws SQLException {
-        return Sql.rows(connection, SHARED_INSIDE.formatted(folders), row -> row.getLong(1), space, value,
-                mover.account().filter(any -> !mover.limit().isLimited()).orElse(null));
+        return Sql.rows(connection, SHARED_INSIDE.formatted(folders), row -> row.getLong(1), space,
+                mover.account().filter(any -> !mover.limit().isLimited()).orElse(null), value);
     }
 
     /**
