@@ -140,7 +140,8 @@ function originOf({ Kind, CreatedAt, CreatedBy, CredentialKind, CredentialName, 
   if (Kind === 'account' && Details.Registration) {
     return `Registered ${date(CreatedAt)} from ${Client}. Registration was opened${author} with ${credential}`;
   }
-  const act = Details.IsWidened ? 'Files were first moved, renamed or restored here' : 'Set up';
+  const act = Details.IsWidened ? 'Perhaps a colleague’s share. Files were first moved, renamed or restored here'
+    : 'Set up';
   return `${act} ${date(CreatedAt)}${author} with ${credential}, from ${Client}`;
 }
 
