@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -29,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * limits of their own, which add up to many quotas. So once half of the drive is used, a space may exceed its quota
  * with all of them only by as much as is still free. It runs on each node. Thread-safe.
  *
- * <p>One client can write to many spaces. So when all together exceed their quotas by that much, a client that has
- * itself uploaded that much may exceed none. Applying this to all clients was rejected: one could stop the others.
+ * <p>One client can write to many spaces. So a client that has uploaded more than is free may exceed no quota once its
+ * spaces together exceed theirs by that much. One sum for all clients was rejected: one could stop the others.
  */
 public final class OverQuotaJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(OverQuotaJob.class);
@@ -55,9 +57,17 @@ public final class OverQuotaJob implements Job {
     private record Excess(Owner space, Owner account, long bytes) {
     }
 
-    /** {@code excess} has the bytes beyond the quota, by the owner ids of spaces and of their accounts. */
-    private record Shortage(long freeBytes, Map<String, Long> excess) {
+    /** {@code excess} is by the owner ids of spaces and of their accounts. */
+    private record Shortage(long freeBytes, Map<String, Excess> excess) {
         static final Shortage NONE = new Shortage(Long.MAX_VALUE, Map.of());
+
+        long excessOf(Set<String> owners) {
+            return owners.stream().map(excess::get).filter(Objects::nonNull).distinct().mapToLong(Excess::bytes).sum();
+        }
+    }
+
+    /** What a client has uploaded lately, and the ids of the owners that got it. */
+    private record Uploads(LongAdder bytes, Set<String> owners) {
     }
 
     private final Database directory;
@@ -65,9 +75,9 @@ public final class OverQuotaJob implements Job {
     private final Supplier<Capacity> capacity;
     private final Map<String, Long> runningBytes = new ConcurrentHashMap<>();  // by the owner id of the space
     /** By the owner id of an account; for strangers, by that of the space. */
-    private final LoadingCache<String, LongAdder> uploadedBytes = Caffeine.newBuilder()
+    private final LoadingCache<String, Uploads> uploads = Caffeine.newBuilder()
             .expireAfterWrite(UPLOADS_COUNT_FOR).maximumSize(MAX_CLIENTS).executor(Runnable::run)
-            .build(client -> new LongAdder());
+            .build(client -> new Uploads(new LongAdder(), ConcurrentHashMap.newKeySet()));
     private volatile Shortage shortage = Shortage.NONE;
 
     public OverQuotaJob(Database directory, BooleanSupplier isDirectoryUp, Supplier<Capacity> capacity) {
@@ -112,28 +122,33 @@ public final class OverQuotaJob implements Job {
      * last step found that this space, or that of this account, takes too much.
      */
     void admit(Owner owner, Owner client, long bytes) {
-        LongAdder uploaded = uploadedBy(client, owner);
+        Uploads uploaded = uploadedBy(client, owner);
         Shortage last = shortage;
-        long allowed = uploaded.sum() > last.freeBytes() ? 0 : last.freeBytes();
-        if (last.excess().getOrDefault(owner.id(), 0L) > allowed) {
+        boolean isHeldToQuotas = uploaded.bytes().sum() > last.freeBytes()
+                && (client.isStranger() || last.excessOf(uploaded.owners()) > last.freeBytes());
+        Excess excess = last.excess().get(owner.id());
+        if (excess != null && (isHeldToQuotas || excess.bytes() > last.freeBytes())) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and with earlier versions, trash and unfinished "
                     + "uploads, this space takes more than its quota; delete some of these for good, or ask an "
                     + "administrator for more space");
         }
-        uploaded.add(client.isStranger() ? STRANGER_FACTOR * bytes : bytes);
+        if (bytes > 0) {
+            uploaded.bytes().add(client.isStranger() ? STRANGER_FACTOR * bytes : bytes);
+            uploaded.owners().add(owner.id());
+        }
     }
 
     /** Checks a move from another space, whose size is not known yet. Throws QUOTA_EXCEEDED. */
     void admitMove(Owner space, Owner client) {
         admit(space, client, 0);
-        if (uploadedBy(client, space).sum() > shortage.freeBytes()) {
+        if (uploadedBy(client, space).bytes().sum() > shortage.freeBytes()) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and you have lately uploaded more than is free; "
                     + "upload the files to the other space instead, or ask an administrator for more space");
         }
     }
 
-    private LongAdder uploadedBy(Owner client, Owner space) {
-        return uploadedBytes.get(client.isStranger() ? space.id() : client.id());
+    private Uploads uploadedBy(Owner client, Owner space) {
+        return uploads.get(client.isStranger() ? space.id() : client.id());
     }
 
     private Shortage findShortage(long freeBytes) {
@@ -144,10 +159,10 @@ public final class OverQuotaJob implements Job {
         if (found.stream().mapToLong(Excess::bytes).sum() <= freeBytes) {
             return Shortage.NONE;
         }
-        Map<String, Long> byOwner = new HashMap<>();
+        Map<String, Excess> byOwner = new HashMap<>();
         for (Excess excess : found) {
-            byOwner.put(excess.space().id(), excess.bytes());
-            byOwner.put(excess.account().id(), excess.bytes());
+            byOwner.put(excess.space().id(), excess);
+            byOwner.put(excess.account().id(), excess);
         }
         return new Shortage(freeBytes, byOwner);
     }

@@ -69,10 +69,13 @@ class OverQuotaJobTest extends RowsOnly {
     }
 
     @Test
-    void when_all_spaces_exceed_their_quotas_by_what_is_free_only_a_client_that_uploaded_that_much_stops() {
+    void only_a_client_whose_own_spaces_together_exceed_their_quotas_by_what_is_free_stops() {
         put(ada, "ada/a", 90 * MB, 50 * MB);
         put(bob, "bob/a", 90 * MB, 50 * MB);
         upload("ada", 90 * MB).close();
+        try (Reservation backup = limits.reserveIn(Owner.ofSpace("bob"), bob.owner(), QUOTA, () -> QUOTA)) {
+            backup.add(90 * MB);
+        }
         leaveFree(81 * MB);
         upload("bob", 1).close();
 
