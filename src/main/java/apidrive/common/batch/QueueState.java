@@ -17,7 +17,7 @@ public final class QueueState {
         return principal;
     }
 
-    /** Whether the request has been waiting for a while for the permit of a transfer. */
+    /** Whether the request has been waiting for a while to begin or continue a transfer. */
     boolean awaitsTransfer() {
         return awaitsTransfer;
     }
@@ -31,7 +31,8 @@ public final class QueueState {
         transfers.addAndGet(permits);
     }
 
-    void setAwaitsTransfer(boolean awaits) {
+    /** Call this before and after any long wait that the node imposes on a transfer. */
+    public void setAwaitsTransfer(boolean awaits) {
         awaitsTransfer = awaits;
     }
 }

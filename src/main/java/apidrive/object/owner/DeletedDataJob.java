@@ -22,6 +22,7 @@ import apidrive.cluster.release.DeletionPause;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.batch.Client;
+import apidrive.common.batch.QueueState;
 import apidrive.common.job.Job;
 import apidrive.common.job.Threads;
 import apidrive.common.owner.Owner;
@@ -147,16 +148,28 @@ public final class DeletedDataJob implements Job {
      * is being freed, and throws BUSY if that takes too long.
      */
     void requireAllowed(Owner payer) {
+        if (waiting.contains(payer.id())) {
+            Optional<QueueState> request = Client.current().map(Client::queueState);
+            request.ifPresent(state -> state.setAwaitsTransfer(true));
+            try {
+                awaitRelease(payer);
+            } finally {
+                request.ifPresent(state -> state.setAwaitsTransfer(false));
+            }
+        }
+        String refusal = refusals.get(payer.id());
+        if (refusal != null) {
+            throw QUOTA_EXCEEDED.because(refusal);
+        }
+    }
+
+    private void awaitRelease(Owner payer) {
         for (long waits = 0; waiting.contains(payer.id()); waits++) {
             Client.requireNotCancelled();
             Client.current().ifPresent(Client::endTurn);
             if (waits == MAX_WAIT.dividedBy(INTERVAL) || !Threads.sleep(INTERVAL)) {
                 throw BUSY.because("the space of your deleted data and failed uploads is still being freed", MAX_WAIT);
             }
-        }
-        String refusal = refusals.get(payer.id());
-        if (refusal != null) {
-            throw QUOTA_EXCEEDED.because(refusal);
         }
     }
 
