@@ -38,7 +38,8 @@ final class KeyModule {
     }
 
     List<Object> resources(Authenticator authenticator) {
-        return List.of(new JoinTokenResource(this::joinTokens, context.config().url()),
+        boolean givesTokens = context.config().network().remoteJoinTokens();
+        return List.of(new JoinTokenResource(this::joinTokens, context.config().url(), givesTokens),
                 new JoinResource(this::joinTokens, context.directory().connection()::identity, authenticator::client),
                 new MasterKeyResource(() -> new SavedMasterKeys(context.directoryDatabase(), masterKey()),
                         context.config().access().masterKeyFile().toString()));

@@ -163,6 +163,7 @@ public final class ConfigReader {
         values.rejectIfOpen(NETWORK_KEY_FILE, !values.text(NETWORK_KEY_FILE).isEmpty(), "has no key");
         values.rejectIfOpen(JOIN, settings.joinToken().isPresent(), "needs no token");
         return new NodeConfig.Network(values.label(NETWORK), key, List.copyOf(join), values.optionalPath(JOIN_FILE),
+                values.flag(REMOTE_JOIN_TOKENS),
                 values.text(ALLOW_PRIVATE_PEERS).isEmpty() ? key.isPresent() : values.flag(ALLOW_PRIVATE_PEERS),
                 values.label(GROUP), weight, values.flag(PREFERRED),
                 values.duration(GOSSIP_PERIOD, Duration.ofMillis(50), Duration.ofMinutes(1)),

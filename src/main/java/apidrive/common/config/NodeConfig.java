@@ -166,8 +166,8 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
      * @param repairRate    bytes per second for heal and scrub
      */
     public record Network(String name, Optional<Path> keyFile, List<URI> join, Optional<Path> joinFile,
-            boolean allowPrivatePeers, String group, long weight, boolean preferred, Duration gossipPeriod,
-            Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
+            boolean remoteJoinTokens, boolean allowPrivatePeers, String group, long weight, boolean preferred,
+            Duration gossipPeriod, Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
         /** Whether any node may join, without a key. */
         public boolean isOpen() {
             return keyFile.isEmpty();

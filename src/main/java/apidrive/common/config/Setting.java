@@ -85,6 +85,8 @@ public enum Setting {
             + "are refused"),
     JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "
             + "changes"),
+    REMOTE_JOIN_TOKENS("true", "Whether administrators get join tokens, and so the drive's keys, on the admin "
+            + "page and by the API; false: only `apidrive join-token` on a full node makes them"),
     OPEN_NETWORK("false", "Whether any node may join without a key; each node then has its own files, folders and "
             + "accounts"),
     ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "

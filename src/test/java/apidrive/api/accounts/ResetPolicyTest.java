@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An intruder in an administrator's account must not come back as a stranger, or by registering. */
+/** An intruder in an administrator's account must not come back as a stranger, a new account or a node. */
 class ResetPolicyTest {
     private static final String POLICY = "/api/admin/policy";
     private static final String REVIEW = "/api/drive/account/review";
@@ -35,7 +35,8 @@ class ResetPolicyTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("network-key-file", TestNode.NETWORK_KEY_FILE.toString()));
+        node = TestNode.start(Map.of("network-key-file", TestNode.NETWORK_KEY_FILE.toString(),
+                "remote-join-tokens", "false"));
         directory = new Database(node.directory().runner());
         operator = administrator(node);
         stranger = TestClient.of(node);
@@ -117,6 +118,14 @@ class ResetPolicyTest {
 
         assertThat(reset(operator, "eve").read(REVIEW)).doesNotContain("customer");
         assertThat(accessAndRegistration()).containsExactly("write", true);
+    }
+
+    @Test
+    void an_administrator_gets_no_join_token_if_the_operator_has_turned_that_off() {
+        TestClient robbed = appoint(operator, "fay");
+
+        assertThat(robbed.json("POST", "/api/admin/join-tokens", "Role", "full").is(403).text())
+                .contains("apidrive join-token");
     }
 
     private static List<Object> accessAndRegistration() {

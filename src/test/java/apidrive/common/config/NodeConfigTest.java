@@ -60,7 +60,7 @@ class NodeConfigTest {
         assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.clients().trustedProxies()).isEmpty();
         assertThat(config.network()).isEqualTo(new NodeConfig.Network("default",
-                Optional.of(config.data().resolve("network.key")), List.of(), Optional.empty(), true, "default",
+                Optional.of(config.data().resolve("network.key")), List.of(), Optional.empty(), true, true, "default",
                 327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
     }
 

@@ -1,5 +1,6 @@
 package apidrive.api.admin.network;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
@@ -21,16 +22,25 @@ import jakarta.ws.rs.core.Context;
 public final class JoinTokenResource {
     private final Supplier<JoinTokens> tokens;
     private final URI url;
+    private final boolean isEnabled;
 
     /** {@code tokens} throws if this node has none; {@code url} is the node's own. */
-    public JoinTokenResource(Supplier<JoinTokens> tokens, URI url) {
+    public JoinTokenResource(Supplier<JoinTokens> tokens, URI url, boolean isEnabled) {
         this.tokens = tokens;
         this.url = url;
+        this.isEnabled = isEnabled;
     }
 
-    /** Creates a token for a node with the {@code Role} full, the default, or storage. */
+    /**
+     * Creates a token for a node with the {@code Role} full, the default, or storage. Throws FORBIDDEN if the operator
+     * has turned this off: a full node controls the directory, and no reset can take that back.
+     */
     @POST
     public Document create(Document body, @Context HttpServletRequest request) {
+        if (!isEnabled) {
+            throw FORBIDDEN.because("only an operator can add a server to this drive; run 'apidrive join-token' on a "
+                    + "full node, with the settings of that node");
+        }
         Object role = body.get("Role").orElse("full");
         if (!role.equals("full") && !role.equals("storage")) {
             throw MALFORMED.because("Role must be full or storage");
