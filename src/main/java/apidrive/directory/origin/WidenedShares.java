@@ -32,11 +32,13 @@ public final class WidenedShares {
              WHERE space = ? AND entry = ANY (?) AND (entry <> ALL (?) OR subject = 'bucket')
             """;
     /** A limited credential needs an origin of its own, because it can be suspended without a reset. */
-    private static final String IS_OF_MOVER = "account = ? AND (? OR credential = ?::uuid)";
+    private static final String IS_OF_MOVER = "(? OR credential = ?::uuid)";
+    /** Of one account on one share. Removing the account takes a time that grows with the square of this. */
+    private static final int MAX_ORIGINS = 5;
     private static final String WITHOUT_ORIGIN = WIDENED + """
             AND NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS own
-                             WHERE %s)
-            """.formatted(IS_OF_MOVER);
+                             WHERE account = ? HAVING bool_or(%s) OR count(*) >= %d)
+            """.formatted(IS_OF_MOVER, MAX_ORIGINS);
     /**
      * Reads no folder in the usual case, a space with only the mover's shares. It groups instead of joining, because
      * a nested loop would compare each folder with each share.
@@ -82,8 +84,9 @@ public final class WidenedShares {
             jsonb_strip_nulls(jsonb_build_object('IsWidened', true, 'Rights', (
                 SELECT saved -> 'Rights' FROM directory.origin AS other
                  WHERE other.target = %s AND needs_review LIMIT 1)))""";
-    private static final String MARK = "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND %s"
-            .formatted(SAVED.formatted("origin.target"), IS_OF_MOVER);
+    private static final String MARK =
+            "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND account = ? AND %s"
+                    .formatted(SAVED.formatted("origin.target"), IS_OF_MOVER);
     /**
      * The origins of a recipient's shares, and of its roles in the groups that have received them, with each widened
      * share that lacks their account.

@@ -3,6 +3,7 @@ package apidrive.api.accounts;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appoint;
 import static apidrive.testing.TestAccounts.createGroup;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.reset;
 import static apidrive.testing.TestFiles.FILES;
@@ -131,6 +132,21 @@ class ResetWidenedSharesTest {
         links.forEach(link -> operator.signedOut().get(link + "/wages/file").is(404));
         keepAll(thief);
         links.forEach(link -> operator.signedOut().get(link + "/wages/file").is(200));
+    }
+
+    @Test
+    void the_limited_credentials_of_an_account_add_at_most_five_origins_to_a_share() {
+        colleague.write(top + "press/0", "x");
+        String link = createLink(colleague, team + "/press/0");
+
+        for (int i = 0; i < 7; i++) {
+            operator.signedOut().bearer(credential(thief, "token", "Space", team, "Path", "press/"))
+                    .post(top + "press/" + i + "?move=press/" + (i + 1)).is(200);
+        }
+
+        assertThat(node.directory().number("SELECT count(*) FROM directory.origin WHERE actor = '" + robbed + "'"))
+                .isEqualTo(5);
+        assertSuspendedUntilKept(link, robbed);
     }
 
     @Test
