@@ -127,8 +127,7 @@ public final class EncryptedSpaces {
         database.run(connection -> {
             SpaceLock.acquire(connection, name, false);
             int space = find(connection, name, account);
-            if (Sql.first(connection, MAY_GIVE, row -> true, space, envelope.keyId(), account, actor.name(), member)
-                    .isEmpty()) {
+            if (!Sql.exists(connection, MAY_GIVE, space, envelope.keyId(), account, actor.name(), member)) {
                 throw KEY_CONFLICT.because("you have not accepted this key of the space '" + name + "'");
             }
             Member recipient = members(connection, space).stream().filter(one -> one.name().equals(member))
@@ -150,7 +149,7 @@ public final class EncryptedSpaces {
 
     private static int lockEmpty(Connection connection, String name, UUID account) throws SQLException {
         int space = find(connection, name, account);
-        if (Sql.first(connection, IS_MANAGED, row -> true, account, space).isEmpty()) {
+        if (!Sql.exists(connection, IS_MANAGED, account, space)) {
             throw Roles.refusal(GroupRole.MANAGER, "start and stop its encryption");
         }
         SpaceLock.acquire(connection, name, true);

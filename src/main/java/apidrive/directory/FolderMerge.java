@@ -53,7 +53,7 @@ final class FolderMerge {
 
     /** Whether an item of the trash is a folder, and {@code present} has no file in the place of one of its files. */
     static boolean isPossible(Connection connection, long deleted, Found present) throws SQLException {
-        return Sql.first(connection, CONFLICT, row -> true, present.last(), present.space(), deleted).isEmpty();
+        return !Sql.exists(connection, CONFLICT, present.last(), present.space(), deleted);
     }
 
     /**

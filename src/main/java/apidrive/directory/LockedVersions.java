@@ -51,7 +51,7 @@ final class LockedVersions {
 
     /** Returns the bytes of the rows that a trigger has just rewritten, because an entry entered a bucket. */
     static long retainedBytes(Connection connection, int space, long bucket, long entry) throws SQLException {
-        return Sql.first(connection, HAS_DEFAULT_RETENTION, row -> true, space, bucket).isEmpty() ? 0
+        return !Sql.exists(connection, HAS_DEFAULT_RETENTION, space, bucket) ? 0
                 : Sql.first(connection, RETAINED_BYTES, row -> row.getLong(1), space, entry, space).orElseThrow();
     }
 

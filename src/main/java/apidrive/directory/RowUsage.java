@@ -116,7 +116,7 @@ public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
                     + "owner for a new link, or an administrator for a larger quota");
         }
         if (hasReached(partOfLimit) && !caller.isAdministrator()
-                && Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isEmpty()) {
+                && !Sql.exists(connection, OWNED, space, caller.subjects(connection))) {
             throw QUOTA_EXCEEDED.because(TOO_MANY + "links, shares and limited credentials can write again when its "
                     + "owner has deleted files and emptied the trash, or has a larger quota");
         }

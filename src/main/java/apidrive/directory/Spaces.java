@@ -270,7 +270,7 @@ public final class Spaces {
 
     /** Whether a space has neither files nor folders, also in its trash. */
     public static boolean isEmpty(Connection connection, String name) throws SQLException {
-        return Sql.first(connection, ANY_ENTRY, row -> true, name).isEmpty();
+        return !Sql.exists(connection, ANY_ENTRY, name);
     }
 
     /**

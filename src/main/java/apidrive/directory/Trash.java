@@ -244,7 +244,7 @@ public final class Trash {
         Connection connection = change.connection();
         Found top = PathLookup.find(connection, FilePath.parse(item.path().space(), ""), change.caller());
         top.require(Right.READ);
-        if (Sql.first(connection, IS_PARTIAL, row -> true, top.space(), item.number()).isPresent()
+        if (Sql.exists(connection, IS_PARTIAL, top.space(), item.number())
                 && VisibleHistory.start(connection, top, change.caller(), Right.READ).isAfter(VisibleHistory.ALL)) {
             throw FORBIDDEN.because("only the owner can restore this, because it may now have earlier versions");
         }

@@ -82,7 +82,7 @@ final class BaseBackup {
                 copyFile("pg_wal/" + name);
             }
         }
-        if (Sql.first(primary, HAS_KEPT_WAL, row -> true).isEmpty()) {
+        if (!Sql.exists(primary, HAS_KEPT_WAL)) {
             throw new IOException("the primary had no room for the WAL that was written during the copy");
         }
         Files.writeString(target.resolve("backup_label"), end.label());

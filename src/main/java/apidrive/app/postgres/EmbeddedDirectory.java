@@ -89,7 +89,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
         Passwords passwords = Passwords.load(folder);
         passwords.generate(List.of(Passwords.REPLICATION));
         superuser(passwords).run(connection -> {
-            if (Sql.first(connection, HAS_ROLE, row -> true, Passwords.REPLICATION).isEmpty()) {
+            if (!Sql.exists(connection, HAS_ROLE, Passwords.REPLICATION)) {
                 Sql.run(connection, "CREATE ROLE " + Passwords.REPLICATION + " LOGIN REPLICATION");
             }
             Passwords.apply(connection, List.of(Passwords.REPLICATION), passwords.all());

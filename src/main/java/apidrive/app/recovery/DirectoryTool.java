@@ -137,7 +137,7 @@ public final class DirectoryTool {
         try {
             return isInGroup() && location().database().autocommit(connection -> {
                 connection.setNetworkTimeout(Runnable::run, (int) COMMIT_TIMEOUT.toMillis());
-                return Sql.first(connection, UnconfirmedReads.WRITE, row -> true).isEmpty();
+                return !Sql.exists(connection, UnconfirmedReads.WRITE);
             });
         } catch (SqlFailure failure) {
             return true;

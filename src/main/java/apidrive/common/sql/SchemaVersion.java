@@ -24,7 +24,7 @@ public record SchemaVersion(int current, int oldestBuild) {
 
     /** Reads the version of a schema, which need not exist. */
     public static SchemaVersion read(Connection connection, Schema schema) throws SQLException {
-        if (Sql.first(connection, HAS_HISTORY, row -> true, schema.sqlName()).isEmpty()) {
+        if (!Sql.exists(connection, HAS_HISTORY, schema.sqlName())) {
             return new SchemaVersion(0, 0);
         }
         return Sql.first(connection, query(schema), SchemaVersion::of).orElseThrow();

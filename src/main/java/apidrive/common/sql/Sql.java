@@ -128,6 +128,11 @@ public final class Sql {
         return rows(connection, sql, reader, values).stream().findFirst();
     }
 
+    /** Whether a query returns a row. */
+    public static boolean exists(Connection connection, String sql, Object... values) throws SQLException {
+        return first(connection, sql, row -> true, values).isPresent();
+    }
+
     /** Returns an array of the SQL type {@code type}, such as bigint, with one value for each item. */
     public static <T> Array array(Connection connection, String type, Collection<T> items, Function<T, ?> value)
             throws SQLException {

@@ -141,7 +141,7 @@ public record BucketAccess(Directory directory, Database database) {
 
     private static Settings read(Connection connection, Bucket bucket) throws SQLException {
         AccessControls controls = AccessControls.read(connection, bucket);
-        boolean isPublic = Sql.first(connection, IS_PUBLIC, row -> true, bucket.space(), bucket.entry()).isPresent();
+        boolean isPublic = Sql.exists(connection, IS_PUBLIC, bucket.space(), bucket.entry());
         return Sql.first(connection, READ, row -> new Settings(Optional.ofNullable(row.getString(1)),
                 CannedAcl.parse(row.getString(2)), controls, isPublic), bucket.space(), bucket.entry())
                 .orElse(new Settings(Optional.empty(), CannedAcl.PRIVATE, controls, false));

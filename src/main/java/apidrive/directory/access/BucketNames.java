@@ -103,7 +103,7 @@ public final class BucketNames {
             if (Sql.first(connection, COUNT, row -> row.getLong(1), bucket.space()).orElseThrow() > MAX_PER_SPACE) {
                 throw QUOTA_EXCEEDED.because("a space can open at most " + MAX_PER_SPACE + " buckets to others");
             }
-        } else if (Sql.first(connection, LOCK, row -> true, name, bucket.space(), bucket.entry()).isEmpty()) {
+        } else if (!Sql.exists(connection, LOCK, name, bucket.space(), bucket.entry())) {
             throw NAME_TAKEN.because("a bucket that others can use needs a name that is unique in the drive, and "
                     + "another space has claimed '" + name + "'; rename your bucket");
         }

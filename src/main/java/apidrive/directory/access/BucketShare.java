@@ -90,8 +90,8 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
      */
     boolean holdIfReady() throws SQLException {
         Caller caller = change.caller();
-        return Sql.first(change.connection(), HOLD_IF_READY, row -> true, bucket.space(), bucket.entry(),
-                caller.isGuest(), caller.credential().orElse(null)).isPresent();
+        return Sql.exists(change.connection(), HOLD_IF_READY, bucket.space(), bucket.entry(),
+                caller.isGuest(), caller.credential().orElse(null));
     }
 
     /** Whether the bucket has a policy or an ACL, which may be blocked or suspended. */

@@ -39,8 +39,8 @@ public record ObjectAcl(Bucket bucket, FilePath path, long entry, int version) {
         }
         caller.limit().requireNone();
         AccessControls.read(connection, bucket).require(acl);
-        if (caller.isGuest() && Sql.first(connection, IS_PUBLIC_READ_WRITE, row -> true, bucket.space(),
-                bucket.entry()).isEmpty()) {
+        if (caller.isGuest() && !Sql.exists(connection, IS_PUBLIC_READ_WRITE, bucket.space(),
+                bucket.entry())) {
             throw FORBIDDEN.because("only the owner of this bucket can make an object public");
         }
     }

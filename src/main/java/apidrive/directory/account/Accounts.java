@@ -354,7 +354,7 @@ public final class Accounts {
 
     /** Whether a name is neither reserved nor in use. */
     public static boolean isFree(Connection connection, String name) throws SQLException {
-        return !isReserved(name) && Sql.first(connection, IS_TAKEN, row -> true, name).isEmpty();
+        return !isReserved(name) && !Sql.exists(connection, IS_TAKEN, name);
     }
 
     /** Returns an account or group in the caller's transaction. Throws NOT_FOUND. */

@@ -95,8 +95,8 @@ public final class Audit {
 
         /** Whether {@link #requireAccess} would pass; always true for an actor that has not signed in. */
         public boolean hasAccess(Connection connection) throws SQLException {
-            return session.isEmpty() && credential.isEmpty() || Sql.first(connection, HAS_ACCESS, row -> true,
-                    credential.orElse(null), session.orElse(null), account.orElse(null), isAdministrator).isPresent();
+            return session.isEmpty() && credential.isEmpty() || Sql.exists(connection, HAS_ACCESS,
+                    credential.orElse(null), session.orElse(null), account.orElse(null), isAdministrator);
         }
 
         /** Whether this is an operator whose token or session only one node knows. */
@@ -172,7 +172,7 @@ public final class Audit {
 
     /** Whether an account with this name was deleted in the last 30 days. */
     static boolean wasDeletedLately(Connection connection, String account) throws SQLException {
-        return Sql.first(connection, RECENT_DELETION, row -> true, account).isPresent();
+        return Sql.exists(connection, RECENT_DELETION, account);
     }
 
     /** Deletes a batch of the rows that are older than a year, by the clock of the database. */

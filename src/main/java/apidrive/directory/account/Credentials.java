@@ -236,7 +236,7 @@ public final class Credentials {
      */
     public static void lockSession(Connection connection, UUID id) throws SQLException {
         Sql.first(connection, LOCK_ACCOUNT_OF_SESSION, row -> true, id);
-        if (Sql.first(connection, LOCK_SESSION, row -> true, id).isEmpty()) {
+        if (!Sql.exists(connection, LOCK_SESSION, id)) {
             throw UNAUTHENTICATED.because("your session has ended; sign in again");
         }
     }

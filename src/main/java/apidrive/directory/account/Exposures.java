@@ -113,7 +113,7 @@ public final class Exposures {
 
     /** An owner without a provider notices a stranger's password, and asks for another reset. */
     static void recordPasswordIfLinked(Connection connection, UUID account) throws SQLException {
-        if (Sql.first(connection, IS_LINKED, row -> true, account).isPresent()) {
+        if (Sql.exists(connection, IS_LINKED, account)) {
             recordPassword(connection, account);
         }
     }

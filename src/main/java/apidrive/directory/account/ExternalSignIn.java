@@ -48,7 +48,7 @@ public final class ExternalSignIn {
     public static void requireNoResetSince(Connection connection, Account account, Instant beganAt)
             throws SQLException {
         lock(connection, account.name());
-        if (Sql.first(connection, IS_RESET_SINCE, row -> true, account.id(), beganAt).isPresent()) {
+        if (Sql.exists(connection, IS_RESET_SINCE, account.id(), beganAt)) {
             throw FORBIDDEN.because("this account was reset after the sign-in began; sign in again");
         }
     }
@@ -64,7 +64,7 @@ public final class ExternalSignIn {
      */
     public static Sessions.Opened open(Connection connection, Account account, String provider, Sessions.Device device)
             throws SQLException {
-        if (Sql.first(connection, IS_LINKED, row -> true, account.id()).isPresent()) {
+        if (Sql.exists(connection, IS_LINKED, account.id())) {
             throw FORBIDDEN.because("this account signs in with single sign-on");
         }
         Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "sign-in", "by " + provider);
@@ -127,7 +127,7 @@ public final class ExternalSignIn {
     public static Account register(Connection connection, Optional<String> displayName, Optional<String> email,
             String client) throws SQLException {
         Optional<String> address = email.flatMap(Account::parseEmail);
-        if (Sql.first(connection, HAS_EMAIL, row -> true, address.orElse(null)).isPresent()) {
+        if (Sql.exists(connection, HAS_EMAIL, address.orElse(null))) {
             throw MALFORMED.because("an account with this e-mail address exists; sign in first, then connect");
         }
         Optional<String> label = displayName.filter(text -> text.length() <= MAX_DISPLAY_LENGTH

@@ -39,7 +39,7 @@ public final class LdapAccounts {
 
     /** False while the provider is suspended, so that an administrator can regain an account with a link. */
     static boolean includes(Connection connection, UUID account) throws SQLException {
-        return Sql.first(connection, IS_LINKED, row -> true, account).isPresent();
+        return Sql.exists(connection, IS_LINKED, account);
     }
 
     /** Throws FORBIDDEN if the account is linked. */

@@ -191,7 +191,7 @@ public final class Members {
             Accounts.lock(connection, groupName);
             Account group = require(connection, groupName, actor, GroupRole.MANAGER);
             change.on(connection);
-            if (!actor.isAdministrator() && Sql.first(connection, ANY_MANAGER, row -> true, group.id()).isEmpty()) {
+            if (!actor.isAdministrator() && !Sql.exists(connection, ANY_MANAGER, group.id())) {
                 throw LAST_MANAGER.because("you are the last manager of this group; make another member a manager "
                         + "first");
             }

@@ -277,8 +277,8 @@ public final class Sessions {
      */
     public boolean signOut(Optional<UUID> account, UUID id, Audit.Actor actor) {
         return database.inTransaction(connection -> {
-            if (actor.session().isPresent() && Sql.first(connection, IS_PROTECTED, row -> true, id,
-                    account.orElse(null), RECENT_SIGN_IN.toString(), actor.session().get()).isPresent()) {
+            if (actor.session().isPresent() && Sql.exists(connection, IS_PROTECTED, id,
+                    account.orElse(null), RECENT_SIGN_IN.toString(), actor.session().get())) {
                 throw FORBIDDEN.because("this session is newer than yours; to end it in its first five minutes, "
                         + "sign in again");
             }

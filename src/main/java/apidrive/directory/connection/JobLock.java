@@ -138,7 +138,7 @@ public final class JobLock implements Job, AutoCloseable {
 
     private void requireHeld(Connection connection) throws SQLException {
         if (Sql.first(connection, HAS_WRITTEN, row -> row.getBoolean(1)).orElseThrow()
-                && Sql.first(connection, IS_HELD, row -> true, number, self.uuid()).isEmpty()) {
+                && !Sql.exists(connection, IS_HELD, number, self.uuid())) {
             throw lost();
         }
     }

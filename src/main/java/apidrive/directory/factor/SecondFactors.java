@@ -140,7 +140,7 @@ public final class SecondFactors {
 
     /** Throws SECOND_FACTOR if the account has a factor. Lock the account or its password first. */
     public static void requireNone(Connection connection, UUID account) throws SQLException {
-        if (Sql.first(connection, SELECT, row -> true, account).isPresent()) {
+        if (Sql.exists(connection, SELECT, account)) {
             throw missingCode();
         }
     }

@@ -150,7 +150,7 @@ public final class Quota {
      * owner could otherwise delete, upload and rewind without end, or move files in while a rewind keeps the history.
      */
     public static void requireReserve(Connection connection, String space) throws SQLException {
-        if (Sql.first(connection, BEYOND_RESERVE, row -> true, space).isPresent()) {
+        if (Sql.exists(connection, BEYOND_RESERVE, space)) {
             throw QUOTA_EXCEEDED.because("files and their history together would be far larger than the quota; "
                     + "delete files, or ask an administrator for more space");
         }

@@ -144,7 +144,7 @@ public final class Annotations {
         requireName(to);
         directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
             EntryPath top = requireChange(change, space, caller);
-            if (!from.equals(to) && Sql.first(change.connection(), FIND, row -> true, top.space(), to).isPresent()) {
+            if (!from.equals(to) && Sql.exists(change.connection(), FIND, top.space(), to)) {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
             if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, top.space(), from) > 0) {

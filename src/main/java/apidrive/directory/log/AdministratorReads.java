@@ -72,7 +72,7 @@ public final class AdministratorReads {
             return false;
         }
         Instant start = VisibleHistory.start(connection, file, person, Right.READ);
-        return start.equals(VisibleHistory.ALL) || Sql.first(connection, HAS_VERSION, row -> true, file.space(),
-                file.last(), version.number(), version.content(), start).isPresent();
+        return start.equals(VisibleHistory.ALL) || Sql.exists(connection, HAS_VERSION, file.space(),
+                file.last(), version.number(), version.content(), start);
     }
 }

@@ -108,8 +108,8 @@ public final class PolicyOrigins {
     public static void recordRegistered(Connection connection, UUID account, String client) throws SQLException {
         Optional<UUID> opener =
                 Sql.first(connection, LOCK_OPENER, row -> row.getObject(1, UUID.class), REGISTRATION.id());
-        if (Sql.first(connection, INHERIT_IF_OPEN, row -> true, REGISTRATION.id(), account, client,
-                opener.orElse(null)).isEmpty()) {
+        if (!Sql.exists(connection, INHERIT_IF_OPEN, REGISTRATION.id(), account, client,
+                opener.orElse(null))) {
             throw FORBIDDEN.because("registration has just been closed; ask an administrator for an invitation");
         }
         if (opener.isPresent()) {

@@ -277,7 +277,7 @@ public final class Suspension {
             throws SQLException {
         Optional<UUID> heir = Origins.lockAccount(connection, actor);
         boolean leavesNoHeir = heir.equals(Optional.of(account))
-                && Sql.first(connection, IS_DISABLED, row -> true, account).isPresent();
+                && Sql.exists(connection, IS_DISABLED, account);
         Sql.run(connection, RELEASE_PROVIDERS, account);
         Shares.passToGroups(connection, account);
         Shares.deleteUnauthorized(connection, account);

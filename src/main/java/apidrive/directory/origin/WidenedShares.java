@@ -159,7 +159,7 @@ public final class WidenedShares {
     }
 
     private int record(List<Long> path, List<Long> reached) throws SQLException {
-        if (mover.isGuest() || !exists(WIDENED + FIRST, space, array(reached), array(before))) {
+        if (mover.isGuest() || !Sql.exists(connection, WIDENED + FIRST, space, array(reached), array(before))) {
             return 0;
         }
         if (!isMember()) {
@@ -171,7 +171,7 @@ public final class WidenedShares {
     }
 
     private boolean isMember() throws SQLException {
-        return mover.isAdministrator() || exists(IS_MEMBER, mover.account().orElse(null), space);
+        return mover.isAdministrator() || Sql.exists(connection, IS_MEMBER, mover.account().orElse(null), space);
     }
 
     /** Call it last. An intruder could otherwise end a right during the move, so that no account answers for it. */
@@ -192,14 +192,14 @@ public final class WidenedShares {
         Array received = Sql.array(connection, "uuid", grants, Grant::share);
         Object[] missing = {received, mover.account().orElse(null), space,
                 Sql.array(connection, "text", grants, Grant::subject), space, array(reached), array(before)};
-        boolean isMissing = exists(LOCK_GIVERS, missing);
+        boolean isMissing = Sql.exists(connection, LOCK_GIVERS, missing);
         List<Long> tops = grants.stream().filter(Grant::mayDelete).map(Grant::entry).toList();
         int rows = addMover(reached.stream().dropWhile(entry -> !tops.contains(entry)).toList());
         if (isMissing) {
             Sql.run(connection, WIDENED + LOCKED, space, array(reached), array(before));
             rows += Sql.run(connection, INHERIT, missing);
         }
-        requireStill(allowsMove(grants, path) && !exists(IS_SUSPENDED, received) && mover.withoutLimit()
+        requireStill(allowsMove(grants, path) && !Sql.exists(connection, IS_SUSPENDED, received) && mover.withoutLimit()
                 .subjectList(connection).containsAll(grants.stream().map(Grant::subject).toList()));
         return rows;
     }
@@ -214,13 +214,14 @@ public final class WidenedShares {
     private int addMover(List<Long> entries) throws SQLException {
         Optional<UUID> account = Origins.account(connection, mover.actor());
         if (account.isEmpty()) {
-            requireStill(mover.credential().isEmpty() || exists(IS_OPERATORS_TOKEN, mover.credential().get()));
+            requireStill(mover.credential().isEmpty()
+                    || Sql.exists(connection, IS_OPERATORS_TOKEN, mover.credential().get()));
             return 0;
         }
         boolean isUnlimited = !mover.limit().isLimited();
         UUID credential = mover.credential().orElse(null);
         Object[] values = {space, array(entries), array(before), account.get(), isUnlimited, credential};
-        if (!exists(WITHOUT_ORIGIN + FIRST, values)) {
+        if (!Sql.exists(connection, WITHOUT_ORIGIN + FIRST, values)) {
             return 0;
         }
         Sql.run(connection, LIMIT_WAIT);
@@ -230,10 +231,6 @@ public final class WidenedShares {
         Sql.run(connection, MARK, Sql.array(connection, "uuid", shares, id -> id), account.get(), isUnlimited,
                 credential);
         return shares.size();
-    }
-
-    private boolean exists(String query, Object... values) throws SQLException {
-        return Sql.first(connection, query, row -> true, values).isPresent();
     }
 
     private Array array(List<Long> entries) throws SQLException {

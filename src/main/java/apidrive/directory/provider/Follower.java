@@ -190,7 +190,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     private boolean followAdministrators(Account account, Set<String> groups, Link.Given given) throws SQLException {
         if (provider.groups().appoints(groups)) {
             if (!account.isAdministrator() && !provider.isSuspended()
-                    && Sql.first(connection, RIGHTS_SUSPENDED, row -> true, account.id()).isEmpty()) {
+                    && !Sql.exists(connection, RIGHTS_SUSPENDED, account.id())) {
                 Accounts.setAdministrator(connection, account.name(), true, actor);
                 Origins.inherit(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), provider.id());
                 return true;
@@ -200,7 +200,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         if (!given.isAdministrator() || !account.isAdministrator() || isAppointedByOther(account)) {
             return false;
         }
-        if (Sql.first(connection, OTHER_ADMINISTRATOR, row -> true, account.id()).isEmpty()) {
+        if (!Sql.exists(connection, OTHER_ADMINISTRATOR, account.id())) {
             return true;
         }
         Accounts.setAdministrator(connection, account.name(), false, actor);
@@ -208,7 +208,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     }
 
     private boolean isAppointedByOther(Account account) throws SQLException {
-        return Sql.first(connection, APPOINTED_BY_OTHER, row -> true, account.id(), kind()).isPresent();
+        return Sql.exists(connection, APPOINTED_BY_OTHER, account.id(), kind());
     }
 
     private String kind() {

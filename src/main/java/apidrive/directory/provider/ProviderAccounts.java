@@ -98,7 +98,7 @@ public final class ProviderAccounts {
     public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device, Instant beganAt) {
         return database.inTransaction(connection -> {
             ExternalSignIn.requireNoResetSince(connection, account, beganAt);
-            if (Sql.first(connection, IS_LINKED, row -> true, kind.text(), account.id()).isEmpty()) {
+            if (!Sql.exists(connection, IS_LINKED, kind.text(), account.id())) {
                 throw FORBIDDEN.because("single sign-on has just been changed or turned off");
             }
             return ExternalSignIn.openByProvider(connection, account, kind.text(), device);

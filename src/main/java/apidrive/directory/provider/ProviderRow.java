@@ -87,7 +87,7 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
 
     /** Throws WOULD_LOCK_OUT while providers are the only way in. {@code change} begins the message. */
     void requireOtherWaysOpen(Connection connection, String change) throws SQLException {
-        if (!isSuspended && Sql.first(connection, IS_ONLY_WAY_IN, row -> true, id).isPresent()) {
+        if (!isSuspended && Sql.exists(connection, IS_ONLY_WAY_IN, id)) {
             throw WOULD_LOCK_OUT.because(change + " could lock everybody out; first turn off \"the only way in\"");
         }
     }
@@ -95,7 +95,7 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
     /** Throws WOULD_LOCK_OUT if the actor can sign in only through this provider. */
     void requireOtherWayFor(Connection connection, Audit.Actor actor, String change) throws SQLException {
         requireOtherWaysOpen(connection, change);
-        if (Sql.first(connection, IS_NEEDED, row -> true, actor.session().orElse(null), kind.text()).isPresent()) {
+        if (Sql.exists(connection, IS_NEEDED, actor.session().orElse(null), kind.text())) {
             throw WOULD_LOCK_OUT.because(change + " would lock you out, because your account has no password; sign in "
                     + "as an administrator with a password, or with the admin link");
         }

@@ -123,8 +123,8 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     /** Throws FORBIDDEN for a link whose creator is disabled. A lookup of a path does not notice that. */
     public void requireEnabledIfLink(Connection connection) throws SQLException {
-        if (isLink() && Sql.first(connection, DISABLED_LINK, row -> true,
-                connection.createArrayOf("text", otherSubjects.toArray())).isPresent()) {
+        if (isLink() && Sql.exists(connection, DISABLED_LINK,
+                connection.createArrayOf("text", otherSubjects.toArray()))) {
             throw FORBIDDEN.because("this link has ended; ask for a new one");
         }
     }

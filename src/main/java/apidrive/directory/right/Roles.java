@@ -20,8 +20,7 @@ public final class Roles {
 
     /** Whether the caller's account has this role or a higher one. Being an administrator does not count. */
     public static boolean has(Connection connection, String space, Caller caller, GroupRole role) throws SQLException {
-        return Sql.first(connection, HAS, row -> true, space, Subjects.prefix(role), caller.subjects(connection))
-                .isPresent();
+        return Sql.exists(connection, HAS, space, Subjects.prefix(role), caller.subjects(connection));
     }
 
     /**

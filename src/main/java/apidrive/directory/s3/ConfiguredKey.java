@@ -110,7 +110,7 @@ public final class ConfiguredKey {
 
     private static Account createAccountAndCredential(Connection connection) throws SQLException {
         Account account = Accounts.lockAccountOfSettings(connection, ACTOR);
-        if (Sql.first(connection, EXISTS, row -> true, CREDENTIAL).isEmpty()) {
+        if (!Sql.exists(connection, EXISTS, CREDENTIAL)) {
             String name = Setting.S3_ACCESS_KEY.environmentKey();
             Credentials.insert(connection, new TokenText(CREDENTIAL, Secret.random()), new Credential.Draft(
                     Optional.of(account.id()), Credential.Kind.ACCESS_KEY, name, false, Optional.empty()));

@@ -111,7 +111,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
         Bucket bucket = change.lock(key.path()).state().requireBucket(right);  // the file first, as a write does
         String name = bucket.entry() + " " + key.key();
         // An ending transaction may release the space before the key, and the last attempt must not fail at that.
-        if (!change.isExclusive() && Sql.first(connection, TRY_LOCK, row -> true, bucket.space(), name).isEmpty()) {
+        if (!change.isExclusive() && !Sql.exists(connection, TRY_LOCK, bucket.space(), name)) {
             throw new SQLException("another transaction is changing the key", SERIALIZATION_FAILURE);
         }
         return of(connection, key, change.lock(key.path()).found(), right);

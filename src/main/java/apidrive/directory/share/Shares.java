@@ -252,7 +252,7 @@ public final class Shares {
                 ChangeTable.add(connection, caller, directory.now(),
                         Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share.get())));
             }
-            return Sql.first(connection, BY_ID, row -> true, id).isPresent();
+            return Sql.exists(connection, BY_ID, id);
         });
         if (hasMoved) {
             delete(id, caller);  // another transaction moved it to another space meanwhile
@@ -337,8 +337,8 @@ public final class Shares {
 
     /** Throws QUOTA_EXCEEDED if one of these subjects now has too many shares from the space. */
     public static void requireFewEnough(Connection connection, int space, List<String> subjects) throws SQLException {
-        if (Sql.first(connection, TOO_MANY, row -> true, connection.createArrayOf("text", subjects.toArray()), space,
-                MAX_PER_RECIPIENT).isPresent()) {
+        if (Sql.exists(connection, TOO_MANY, connection.createArrayOf("text", subjects.toArray()), space,
+                MAX_PER_RECIPIENT)) {
             throw QUOTA_EXCEEDED.because("this recipient has " + MAX_PER_RECIPIENT + " shares from this space "
                     + "already; share a folder instead, or end some shares");
         }

@@ -56,6 +56,6 @@ final class PieceLimits {
     }
 
     private static boolean holds(Connection connection, String sql, int space) throws SQLException {
-        return Sql.first(connection, sql, row -> true, space).isPresent();
+        return Sql.exists(connection, sql, space);
     }
 }

@@ -241,7 +241,7 @@ public final class PieceSets {
      * Throws QUOTA_EXCEEDED if there are such pieces, and {@code to} may get no further ones.
      */
     public static int share(Connection connection, int from, int to, Array contents) throws SQLException {
-        Optional<ProblemException> refusal = Sql.first(connection, ANY_TO_SHARE, row -> true, contents, from).isEmpty()
+        Optional<ProblemException> refusal = !Sql.exists(connection, ANY_TO_SHARE, contents, from)
                 ? Optional.empty() : PieceLimits.refusal(connection, to);
         if (refusal.isPresent()) {
             throw refusal.get();
@@ -259,11 +259,11 @@ public final class PieceSets {
     }
 
     private static boolean lock(Connection connection, Movable object) throws SQLException {
-        return Sql.first(connection, LOCK_CONTENT, row -> true, object.space(), object.content()).isPresent();
+        return Sql.exists(connection, LOCK_CONTENT, object.space(), object.content());
     }
 
     private static boolean isLocked(Connection connection, Movable object) throws SQLException {
-        return Sql.first(connection, IS_LOCKED, row -> true, object.space(), object.content()).isPresent();
+        return Sql.exists(connection, IS_LOCKED, object.space(), object.content());
     }
 
     private static boolean lockAllows(Connection connection, Movable object, PieceSet set) throws SQLException {
@@ -272,7 +272,7 @@ public final class PieceSets {
     }
 
     private static boolean isFixed(Connection connection, Movable object) throws SQLException {
-        return Sql.first(connection, IS_FIXED, row -> true, object.space(), object.pin()).isPresent();
+        return Sql.exists(connection, IS_FIXED, object.space(), object.pin());
     }
 
     private static long completeStripes(Connection connection, PieceSet set) throws SQLException {

@@ -93,7 +93,7 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
             return new StorageReport(shares(connection, space),
                     Sql.rows(connection, LAYOUTS, PieceSet::layout, space), bytes[0], bytes[3], bytes[4], bytes[1],
                     bytes[2], stripes[0], stripes[1], revived[0], revived[1],
-                    Sql.first(connection, SUSPENDED, row -> true, space).isPresent(),
+                    Sql.exists(connection, SUSPENDED, space),
                     Sql.first(connection, ERROR, row -> row.getString(1), space));
         });
     }

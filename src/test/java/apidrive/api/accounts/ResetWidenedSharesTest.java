@@ -144,7 +144,7 @@ class ResetWidenedSharesTest {
                     .post(top + "press/" + i + "?move=press/" + (i + 1)).is(200);
         }
 
-        assertThat(node.directory().number("SELECT count(*) FROM directory.origin WHERE actor = '" + robbed + "'"))
+        assertThat(node.directory().number("SELECT count(*) FROM directory.origin WHERE actor = ?", robbed))
                 .isEqualTo(5);
         assertSuspendedUntilKept(link, robbed);
     }
@@ -225,7 +225,7 @@ class ResetWidenedSharesTest {
             Suspension.ofAccount(reset, Accounts.lock(reset, robbed).id(), false);
             CompletableFuture<Reply> started =
                     CompletableFuture.supplyAsync(() -> recipient.post(top + "plans/file?move=press/plan"));
-            await().until(() -> started.isDone() || Sql.first(reset, IS_BLOCKING, row -> true).isPresent());
+            await().until(() -> started.isDone() || Sql.exists(reset, IS_BLOCKING));
             return started;
         });
 

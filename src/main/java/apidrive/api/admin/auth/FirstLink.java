@@ -63,7 +63,7 @@ public final class FirstLink implements Job {
 
     private Optional<String> createOnce(Connection connection, Instant now) throws SQLException {
         Sql.first(connection, LOCK, row -> true);
-        return Sql.first(connection, WAS_MADE, row -> true, ACTOR.name()).isPresent() ? Optional.empty()
+        return Sql.exists(connection, WAS_MADE, ACTOR.name()) ? Optional.empty()
                 : Optional.of(AdminLink.create(connection, url, ACTOR.name(), ACTOR, now.plus(AdminLink.LIFETIME)));
     }
 }

@@ -83,7 +83,7 @@ public final class TextIndex {
     /** Saves results of one space and updates its queue, in one transaction. */
     public void save(int space, List<Result> results) {
         database.inTransactionByIndex(connection -> {
-            if (Sql.first(connection, LOCK_SPACE, row -> true, space).isPresent()) {
+            if (Sql.exists(connection, LOCK_SPACE, space)) {
                 long added = 0;
                 for (Result result : results) {
                     added += result.outcome() == Outcome.UNCHANGED ? 0 : replace(connection, space, result);
