@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NAME_TAKEN;
 import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.directory.account.AccountNames.OF_SETTINGS;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,9 +21,7 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
-import apidrive.directory.FilePath;
 import apidrive.directory.Spaces;
-import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.PolicyOrigins;
@@ -32,9 +31,6 @@ import apidrive.directory.share.Shares;
 
 /** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
 public final class Accounts {
-    /** The name of the account that owns the access key from the settings. No other account can have it. */
-    public static final String OF_SETTINGS = "s3";
-
     private static final int MAX_BY_REGISTRATION = 100_000;  // accounts in the drive; administrators can add more
     private static final String SELECT = """
             SELECT account, name, display_name, is_group, is_administrator, is_disabled,
@@ -48,7 +44,6 @@ public final class Accounts {
             FROM directory.account AS found
             """;
     private static final String ALL = SELECT + "WHERE name > ? ORDER BY name LIMIT ?";
-    private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
     private static final String BY_NAME = SELECT + "WHERE name = ?";
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
@@ -145,7 +140,7 @@ public final class Accounts {
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
-        Optional<UUID> id = isReserved(name) ? Optional.empty()
+        Optional<UUID> id = AccountNames.isReserved(name) ? Optional.empty()
                 : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());
@@ -178,7 +173,7 @@ public final class Accounts {
         return account;
     }
 
-    /** Returns the account {@link #OF_SETTINGS}, which it creates if needed. Locks it until the transaction ends. */
+    /** Returns the account {@link AccountNames#OF_SETTINGS}, locked. Creates it if needed. */
     public static Account lockAccountOfSettings(Connection connection, Audit.Actor actor) throws SQLException {
         Optional<UUID> id = Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), OF_SETTINGS,
                 OF_SETTINGS, false, false);
@@ -187,11 +182,6 @@ public final class Accounts {
             Audit.recordSuccess(connection, actor, "create-account", OF_SETTINGS);
         }
         return lock(connection, OF_SETTINGS);
-    }
-
-    /** Whether no account may have this name. */
-    static boolean isReserved(String name) {
-        return FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME, OF_SETTINGS).contains(name);
     }
 
     /**
@@ -344,17 +334,7 @@ public final class Accounts {
 
     /** Whether a name is neither reserved nor in use, and was not deleted in the last 30 days. */
     public boolean mayRegister(String name) {
-        return database.autocommit(connection -> mayRegister(connection, name));
-    }
-
-    static boolean mayRegister(Connection connection, String name) throws SQLException {
-        // In this order, so that a deletion between the two queries is seen.
-        return isFree(connection, name) && !Audit.wasDeletedLately(connection, name);
-    }
-
-    /** Whether a name is neither reserved nor in use. */
-    public static boolean isFree(Connection connection, String name) throws SQLException {
-        return !isReserved(name) && !Sql.exists(connection, IS_TAKEN, name);
+        return database.autocommit(connection -> AccountNames.mayRegister(connection, name));
     }
 
     /** Returns an account or group in the caller's transaction. Throws NOT_FOUND. */

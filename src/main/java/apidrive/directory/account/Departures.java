@@ -158,7 +158,7 @@ public final class Departures {
     }
 
     private static Preview preview(Connection connection, Account person) throws SQLException {
-        if (person.isGroup() || Accounts.isReserved(person.name())) {
+        if (person.isGroup() || AccountNames.isReserved(person.name())) {
             throw MALFORMED.because("'" + person.name() + "' is not a person");
         }
         boolean hasFiles = !Spaces.isEmpty(connection, person.name());

@@ -114,7 +114,7 @@ public final class ExternalSignIn {
      */
     public static String freeName(Connection connection, String wanted) throws SQLException {
         String name = wanted;
-        for (int number = 2; !Accounts.mayRegister(connection, name); number++) {
+        for (int number = 2; !AccountNames.mayRegister(connection, name); number++) {
             name = wanted + number;
         }
         return name;
@@ -133,7 +133,7 @@ public final class ExternalSignIn {
         Optional<String> label = displayName.filter(text -> text.length() <= MAX_DISPLAY_LENGTH
                 && text.chars().noneMatch(Character::isISOControl));
         String wanted = address.map(text -> text.split("[@+]", 2)[0]).flatMap(Account::parseName)
-                .filter(name -> name.length() <= MAX_NAME_LENGTH && !Accounts.isReserved(name)).orElse("user");
+                .filter(name -> name.length() <= MAX_NAME_LENGTH && !AccountNames.isReserved(name)).orElse("user");
         return Accounts.register(connection, Accounts.Draft.person(freeName(connection, wanted), label, address),
                 client);
     }

@@ -183,7 +183,7 @@ public final class Passwords {
     /**
      * Sets the password through a link, and opens a session. All other sessions and credentials of the account end,
      * and what it has set up is suspended, because an intruder may have created them. The first password of
-     * {@link Accounts#OF_SETTINGS} is no such reset: programs use that account before any person does. Throws
+     * {@link AccountNames#OF_SETTINGS} is no such reset: programs use that account before any person does. Throws
      * UNAUTHENTICATED if the link has ended.
      *
      * @param code of the second factor; a mailed link throws SECOND_FACTOR without it, and changes nothing
@@ -210,7 +210,7 @@ public final class Passwords {
                 SecondFactors.requireNone(connection, account.id());  // it may have been set up meanwhile
             }
             Revocation revocation = new Revocation(connection, account.id(), Optional.empty());
-            if (account.name().equals(Accounts.OF_SETTINGS) && !account.hasPassword()) {
+            if (account.name().equals(AccountNames.OF_SETTINGS) && !account.hasPassword()) {
                 revocation.endSignIns();
             } else {
                 revocation.endEverything(link.isMailed());

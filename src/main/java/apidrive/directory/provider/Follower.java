@@ -15,6 +15,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
@@ -150,7 +151,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         Sql.each(connection, KNOWN, row -> unknown.remove(row.getString(1)), kind(), array("text", groups));
         for (String group : unknown) {
             Optional<String> name = Names.ofGroup(group).filter(any -> provider.groups().creates(group));
-            if (name.isPresent() && Accounts.isFree(connection, name.get()) && hasRoomForGroup()) {
+            if (name.isPresent() && AccountNames.isFree(connection, name.get()) && hasRoomForGroup()) {
                 Sql.run(connection, MAP, kind(), group, createGroup(name.get(), group).id());
             }
         }

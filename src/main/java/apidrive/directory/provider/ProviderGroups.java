@@ -12,6 +12,7 @@ import java.util.UUID;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.PriorityTransaction;
@@ -84,7 +85,7 @@ public final class ProviderGroups {
     }
 
     private static UUID findOrCreate(Connection connection, String name, Audit.Actor actor) throws SQLException {
-        Account group = Accounts.isFree(connection, Account.label(name))
+        Account group = AccountNames.isFree(connection, Account.label(name))
                 ? Accounts.create(connection, new Accounts.Draft(name, Optional.empty(), true, false,
                         Optional.empty()), actor)
                 : Accounts.get(connection, name);

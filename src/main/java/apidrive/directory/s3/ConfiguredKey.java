@@ -17,6 +17,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
@@ -30,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The access key from a node's settings. It belongs to the account {@value Accounts#OF_SETTINGS}. Its secret is not
- * stored, so the key works only on nodes that have the settings, and ends when they are removed. Thread-safe.
+ * The access key from a node's settings. It belongs to the account {@value AccountNames#OF_SETTINGS}. Its secret is
+ * not stored, so the key works only on nodes that have the settings, and ends when they are removed. Thread-safe.
  *
  * <p>The account and the buckets are created when the key is first used. Creating them at the start was rejected: a
  * node that has lost its disk, or waits for a restore, is recognized by its empty directory.
