@@ -109,7 +109,7 @@ public final class Suspension {
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
                 SELECT count(*) FROM directory.origin AS other
                  WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s)"""
-            .formatted(OUTLIVES, Origins.MANAGES, WidenedShares.IS_COUNTED));
+            .formatted(OUTLIVES, Origins.MANAGES, WideningSql.IS_COUNTED));
     /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
     private static final String MARK_UNREVIEWED = MARK.formatted("""
             NOT %s AND EXISTS (

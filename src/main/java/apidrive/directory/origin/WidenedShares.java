@@ -1,10 +1,11 @@
 package apidrive.directory.origin;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.directory.origin.WideningSql.SAVED;
+import static apidrive.directory.origin.WideningSql.WIDENED;
 
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.right.Caller;
-import com.google.common.collect.Iterables;
 
 /**
  * A file or folder that is moved or restored into a shared folder is shared too, with all that it gets later. A shared
@@ -23,14 +23,6 @@ import com.google.common.collect.Iterables;
  * shares, and a reset of the mover suspends them.
  */
 public final class WidenedShares {
-    /** The condition that a row of {@code origin} counts towards the limits of its share. All members may widen it. */
-    public static final String IS_COUNTED = "saved -> 'IsWidened' IS NULL";
-
-    /** The policy of a bucket may open only some paths, so a move within the bucket counts. */
-    private static final String WIDENED = """
-            SELECT id, space FROM directory.share
-             WHERE space = ? AND entry = ANY (?) AND (entry <> ALL (?) OR subject = 'bucket')
-            """;
     /** A limited credential needs an origin of its own, because it can be suspended without a reset. */
     private static final String IS_OF_MOVER = "(? OR credential = ?::uuid)";
     /** Of one account on one share. Removing the account takes a time that grows with the square of this. */
@@ -69,56 +61,11 @@ public final class WidenedShares {
     private static final String IS_OPERATORS_TOKEN = """
             SELECT FROM directory.credential WHERE id = ? AND NOT is_suspended
                AND NOT EXISTS (SELECT FROM directory.origin WHERE token = id AND account IS NOT NULL)""";
-    /** The lock keeps an intruder from deleting a share, and so its origins, while its recipient uses it. */
-    private static final String GRANTS = """
-            SELECT id, entry, may_add, may_change, may_delete, subject
-              FROM directory.right AS granted LEFT JOIN directory.share USING (space, entry, subject)
-             WHERE space = ? AND entry = ANY (?::bigint[] || ?::bigint[]) AND subject = ANY (?)
-               AND (may_add OR may_change OR may_delete OR may_read) AND (ends_at IS NULL OR ends_at > now())
-               FOR KEY SHARE OF granted""";
-    private static final String IS_SUSPENDED = "SELECT FROM directory.origin WHERE target = ANY (?) AND needs_review";
     /** All writers of the space may wait meanwhile, and the mover can keep its own account locked. */
     private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofSeconds(2));
-    /** Each origin of a suspended share must have its rights, because any of them can be the last to be kept. */
-    private static final String SAVED = """
-            jsonb_strip_nulls(jsonb_build_object('IsWidened', true, 'Rights', (
-                SELECT saved -> 'Rights' FROM directory.origin AS other
-                 WHERE other.target = %s AND needs_review LIMIT 1)))""";
     private static final String MARK =
             "UPDATE directory.origin SET saved = %s WHERE target = ANY (?) AND account = ? AND %s"
                     .formatted(SAVED.formatted("origin.target"), IS_OF_MOVER);
-    /**
-     * The origins of a recipient's shares, and of its roles in the groups that have received them, with each widened
-     * share that lacks their account.
-     */
-    private static final String MISSING = """
-            FROM (SELECT DISTINCT ON (account) *, CASE kind WHEN 'role' THEN space ELSE first_space END AS source
-                    FROM directory.origin
-                   WHERE target = ANY (?::uuid[] || ?::uuid) AND account IS NOT NULL AND %s
-                     AND (kind = 'share' AND space = ? OR kind = 'role'
-                          AND ?::text[] @> ARRAY(SELECT 'account ' || account FROM directory.space
-                                                  WHERE space = origin.space)))
-                 AS giver, (%s) AS widened
-            WHERE NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = id OFFSET 0) AS same
-                               WHERE same.account = giver.account)""".formatted(IS_COUNTED, WIDENED);
-    private static final String LOCK_GIVERS = """
-            SELECT FROM directory.account WHERE account = ANY (ARRAY(SELECT DISTINCT giver.account %s))
-             ORDER BY account FOR NO KEY UPDATE""".formatted(MISSING);
-    private static final String INHERIT = """
-            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, credential,
-                                          credential_kind, credential_name, first_space, saved)
-            SELECT 'share', id, widened.space, account, actor, client, false, credential, credential_kind,
-                   credential_name, source, %s
-            %s""".formatted(SAVED.formatted("id"), MISSING);
-
-    /** A row of {@code right}; {@code share} is null if no share has given it. */
-    private record Grant(UUID share, long entry, boolean mayAdd, boolean mayChange, boolean mayDelete,
-            String subject) {
-        static Grant of(ResultSet row) throws SQLException {
-            return new Grant(row.getObject(1, UUID.class), row.getLong(2), row.getBoolean(3), row.getBoolean(4),
-                    row.getBoolean(5), row.getString(6));
-        }
-    }
 
     private final Connection connection;
     private final int space;
@@ -183,32 +130,19 @@ public final class WidenedShares {
 
     /**
      * A recipient could suspend shares on purpose, by resetting itself. So it answers only for those whose files it
-     * could delete anyway. The origins of its own shares answer for all: an intruder may have made it a recipient.
+     * could destroy anyway. The origins of its own shares answer for all: an intruder may have made it a recipient.
      */
     private int addRecipient(List<Long> path, List<Long> reached) throws SQLException {
         Sql.run(connection, LIMIT_WAIT);
-        List<Grant> grants = Sql.rows(connection, GRANTS, Grant::of, space, array(path), array(before),
-                mover.withoutLimit().subjects(connection));
-        Array received = Sql.array(connection, "uuid", grants, Grant::share);
-        Object[] missing = {received, mover.account().orElse(null), space,
-                Sql.array(connection, "text", grants, Grant::subject), space, array(reached), array(before)};
-        boolean isMissing = Sql.exists(connection, LOCK_GIVERS, missing);
-        List<Long> tops = grants.stream().filter(Grant::mayDelete).map(Grant::entry).toList();
-        int rows = addMover(reached.stream().dropWhile(entry -> !tops.contains(entry)).toList());
-        if (isMissing) {
+        ReceivedRights rights = ReceivedRights.lock(connection, space, mover, array(path), array(before));
+        boolean lacksGivers = rights.lockMissingGivers(array(reached), array(before));
+        int rows = addMover(reached.stream().dropWhile(entry -> !rights.mayDestroy(entry)).toList());
+        if (lacksGivers) {
             Sql.run(connection, WIDENED + LOCKED, space, array(reached), array(before));
-            rows += Sql.run(connection, INHERIT, missing);
+            rows += rights.addMissingGivers(array(reached), array(before));
         }
-        requireStill(allowsMove(grants, path) && !Sql.exists(connection, IS_SUSPENDED, received) && mover.withoutLimit()
-                .subjectList(connection).containsAll(grants.stream().map(Grant::subject).toList()));
+        requireStill(rights.allowMove(path, before) && rights.areStillValid());
         return rows;
-    }
-
-    /** Whether the mover still has a right at the new place, and at the old one if that is in this space. */
-    private boolean allowsMove(List<Grant> grants, List<Long> path) {
-        return grants.stream().anyMatch(grant -> (grant.mayAdd() || grant.mayChange()) && path.contains(grant.entry()))
-                && (before.isEmpty() || grants.stream().filter(Grant::mayChange).map(Grant::entry)
-                        .anyMatch(entry -> entry.equals(Iterables.getLast(path)) || before.contains(entry)));
     }
 
     private int addMover(List<Long> entries) throws SQLException {

@@ -23,7 +23,7 @@ import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.WidenedShares;
+import apidrive.directory.origin.WideningSql;
 import apidrive.directory.policy.LinkRules;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -51,7 +51,7 @@ public final class ShareUpdates {
                SET may_see = ?, may_read = ?, may_add = ?, may_change = ?, may_delete = ?, ends_at = ?
              WHERE (space, entry, subject) IN (SELECT * FROM changed)""";
     private static final String ORIGINS =
-            "SELECT count(*) FROM directory.origin WHERE space = ? AND share = ? AND " + WidenedShares.IS_COUNTED;
+            "SELECT count(*) FROM directory.origin WHERE space = ? AND share = ? AND " + WideningSql.IS_COUNTED;
 
     /** An empty field stays as it is. An empty value in one of the last three removes it. */
     public record Update(Optional<Rights> rights, Optional<Optional<Instant>> endsAt,
