@@ -30,18 +30,20 @@ record ReceivedRights(Connection connection, int space, Caller mover, List<Grant
     private static final String IS_SUSPENDED = "SELECT FROM directory.origin WHERE target = ANY (?) AND needs_review";
     /**
      * The origins of a recipient's shares, and of its roles in the groups that have received them, with each widened
-     * share that lacks their account.
+     * share that lacks their account. The reset of a manager finds what came through its group by {@code first_space}.
      */
     private static final String MISSING = """
-            FROM (SELECT DISTINCT ON (account) *, CASE kind WHEN 'role' THEN space ELSE first_space END AS source
+            FROM (SELECT DISTINCT ON (account, source)
+                         *, CASE kind WHEN 'share' THEN first_space ELSE space END AS source
                     FROM directory.origin
                    WHERE target = ANY (?::uuid[] || ?::uuid) AND account IS NOT NULL AND %s
-                     AND (kind = 'share' AND space = ? OR kind = 'role'
+                     AND (kind = 'share' AND space = ? OR kind IN ('role', 'member')
                           AND ?::text[] @> ARRAY(SELECT 'account ' || account FROM directory.space
                                                   WHERE space = origin.space)))
                  AS giver, (%s) AS widened
             WHERE NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = id OFFSET 0) AS same
-                               WHERE same.account = giver.account)""".formatted(IS_COUNTED, WIDENED);
+                               WHERE same.account = giver.account AND (source IS NULL OR same.first_space = source))"""
+            .formatted(IS_COUNTED, WIDENED);
     private static final String LOCK_GIVERS = """
             SELECT FROM directory.account WHERE account = ANY (ARRAY(SELECT DISTINCT giver.account %s))
              ORDER BY account FOR NO KEY UPDATE""".formatted(MISSING);
@@ -64,13 +66,14 @@ record ReceivedRights(Connection connection, int space, Caller mover, List<Grant
     /** Reads the mover's rights on the entries of the new and the old path, and keeps them from being deleted. */
     static ReceivedRights lock(Connection connection, int space, Caller mover, Array path, Array before)
             throws SQLException {
-        return new ReceivedRights(connection, space, mover, Sql.rows(connection, GRANTS, Grant::of, space, path, before,
-                mover.withoutLimit().subjects(connection)));
+        List<Grant> grants = Sql.rows(connection, GRANTS, Grant::of, space, path, before,
+                mover.withoutLimit().subjects(connection));
+        return new ReceivedRights(connection, space, mover, grants);
     }
 
-    /** Whether a right on this very entry lets the mover destroy what is in it. */
+    /** Whether a right on this very entry lets the mover overwrite or delete what is in it. */
     boolean mayDestroy(long entry) {
-        return grants.stream().anyMatch(grant -> grant.entry() == entry && grant.mayDelete());
+        return grants.stream().anyMatch(grant -> grant.entry() == entry && (grant.mayChange() || grant.mayDelete()));
     }
 
     /** Locks the givers that are not yet origins of all widened shares, and returns whether there are any. */

@@ -233,18 +233,49 @@ class ResetWidenedSharesTest {
         operator.signedOut().get(link + "/plan").is(404);
     }
 
-    @Test
-    void the_move_of_a_recipient_through_a_group_counts_for_the_manager_who_added_it() {
-        String project = "colleague/" + robbed + "/";
-        Stream.of("press/file", "plans/file").forEach(path -> colleague.write(FILES + project + path, "x"));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_move_of_a_recipient_through_a_group_counts_for_the_account_that_added_it(boolean isAdministrator) {
+        operator.ok("PUT", "/api/admin/accounts/" + robbed, "IsAdministrator", isAdministrator);
+        String project = shareProjectWithTeam();
         String link = createLink(colleague, project + "press/") + "/plans/file";
-        share(colleague, project, "With", team, "Rights", ALL_RIGHTS);
         addEditor("-added").post(FILES + project + "plans/?move=" + robbed + "/press/plans/").is(200);
         operator.signedOut().get(link).is(200);
 
         reset(operator, robbed);
 
         operator.signedOut().get(link).is(404);
+    }
+
+    @Test
+    void an_earlier_move_of_an_accomplice_does_not_hide_that_of_the_member_that_it_added() {
+        String project = shareProjectWithTeam();
+        String link = createLink(colleague, project + "press/") + "/plans/file";
+        String members = "/api/drive/groups/" + team + "/members/" + robbed;
+        TestClient first = invite(operator, robbed + "-first");
+        TestClient second = invite(operator, robbed + "-second");
+        share(colleague, project + "press/", "With", robbed + "-first", "Rights", ALL_RIGHTS);
+        first.write(FILES + robbed + "-first/decoy", "x");
+        first.post(FILES + robbed + "-first/decoy?move=" + robbed + "/press/decoy&space=colleague").is(200);
+        thief.ok("PUT", members + "-first", "Role", "manager");
+        first.ok("PUT", members + "-second", "Role", "editor");
+        second.post(FILES + project + "plans/?move=" + robbed + "/press/plans/").is(200);
+        first.ok("DELETE", members + "-second");
+        thief.ok("DELETE", members + "-first");
+
+        assertSuspendedByReset(link, robbed);
+    }
+
+    @Test
+    void a_recipient_who_may_rename_but_not_delete_answers_for_the_link() {
+        String link = createLink(colleague, team + "/press/") + "/old/file";
+        TestClient recipient = invite(operator, robbed + "-guest");
+        share(colleague, team + "/", "With", robbed + "-guest", "Rights", List.of("see", "read", "change"));
+        recipient.post(top + "plans/?move=hidden/").is(200);
+
+        recipient.post(top + "press/?move=plans/").is(200);
+
+        assertSuspendedByReset(link, robbed + "-guest");
     }
 
     @Test
@@ -284,6 +315,13 @@ class ResetWidenedSharesTest {
         operator.signedOut().get(link + "/old/news").is(200);
     }
 
+    private String shareProjectWithTeam() {
+        String project = "colleague/" + robbed + "/";
+        Stream.of("press/file", "plans/file").forEach(path -> colleague.write(FILES + project + path, "x"));
+        share(colleague, project, "With", team, "Rights", ALL_RIGHTS);
+        return project;
+    }
+
     private TestClient addEditor(String suffix) {
         TestClient editor = invite(operator, robbed + suffix);
         thief.ok("PUT", "/api/drive/groups/" + team + "/members/" + robbed + suffix, "Role", "editor");
@@ -300,12 +338,16 @@ class ResetWidenedSharesTest {
     }
 
     private static void assertSuspendedUntilKept(String url, String account) {
-        TestClient stranger = operator.signedOut();
-        stranger.get(url).is(200);
+        keepAll(assertSuspendedByReset(url, account));
+        operator.signedOut().get(url).is(200);
+    }
+
+    /** Returns the new session of the account. */
+    private static TestClient assertSuspendedByReset(String url, String account) {
+        operator.signedOut().get(url).is(200);
         TestClient owner = reset(operator, account);
-        stranger.get(url).is(404);
-        keepAll(owner);
-        stranger.get(url).is(200);
+        operator.signedOut().get(url).is(404);
+        return owner;
     }
 
     private static void keepAll(TestClient reviewer) {
