@@ -14,7 +14,9 @@ public enum CancellableWork {
     /** A change of many rows, such as a move between spaces. */
     CHANGE("apidrive-long-change"),
     /** The work by which an ordinary account takes access away. */
-    REVOCATION("apidrive-revocation");
+    REVOCATION("apidrive-revocation"),
+    /** An administrator's change of accounts or groups. */
+    ADMINISTRATION("apidrive-administration");
 
     private static final String CANCEL = """
             WITH RECURSIVE blocker (pid) AS (

@@ -60,7 +60,9 @@ public final class PasswordLinks {
     }
 
     private Optional<Link> create(String name, boolean locksOut, Optional<String> invited, Audit.Actor actor) {
-        return new PriorityTransaction(database, actor).call(connection -> {
+        PriorityTransaction transaction =
+                locksOut ? PriorityTransaction.ofLockOut(database, actor) : new PriorityTransaction(database, actor);
+        return transaction.call(connection -> {
             Account account = Accounts.lockForRevocation(connection, name);
             if (invited.isPresent() && (account.hasPassword() || !account.email().equals(invited))) {
                 throw MALFORMED.because(account.name() + " has a password already, or another e-mail address");

@@ -16,6 +16,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Spaces;
+import apidrive.directory.origin.Origins;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +32,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param ownSpace that of the ordinary account that acts. Empty for an administrator, whose transactions run one at a
  *                 time, and have priority over those of other accounts
+ * @param isUrgent whether it also has priority over those of administrators, which then begin again
  */
-public record PriorityTransaction(Database database, Optional<String> ownSpace) {
+public record PriorityTransaction(Database database, Optional<String> ownSpace, boolean isUrgent) {
     private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
     /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -42,9 +44,12 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
     private static final int ATTEMPTS = 10;  // an opponent must win each of them
     private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
+    private static final int ADMINISTRATORS_TURN = 0;
+    private static final int URGENT_TURN = 1;
 
-    private static final String BEGIN = "SELECT pg_backend_pid(), CASE WHEN ? THEN pg_advisory_xact_lock(?, 0) END";
-    /** Also on a connection that is reserved for short work: only one administrator's transaction gets this far. */
+    private static final String BACKEND = "SELECT pg_backend_pid()";
+    private static final String AWAIT_TURN = "SELECT pg_advisory_xact_lock(?, ?)";
+    /** Also on a connection that is reserved for short work: only the two transactions with a turn get this far. */
     private static final String WAIT_FOR_LOCKS = "SET LOCAL lock_timeout = 0";
     /** A reset counts from its end, because an intruder can delay it, and begin a sign-in or a rewind meanwhile. */
     private static final String DATE_RESETS =
@@ -59,7 +64,7 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
                    SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ?::integer AND granted)""";
 
     PriorityTransaction(Database database, String name, boolean isAdministrator) {
-        this(database, isAdministrator ? Optional.empty() : Optional.of(name));
+        this(database, isAdministrator ? Optional.empty() : Optional.of(name), false);
     }
 
     PriorityTransaction(Database database, Audit.Actor actor) {
@@ -71,7 +76,13 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
     }
 
     public static PriorityTransaction ofAdministrator(Database database) {
-        return new PriorityTransaction(database, Optional.empty());
+        return new PriorityTransaction(database, Optional.empty(), false);
+    }
+
+    /** An operator's lock-out is urgent: an administrator's intruder can queue slow changes, but is no operator. */
+    static PriorityTransaction ofLockOut(Database database, Audit.Actor actor) {
+        return database.autocommit(connection -> Origins.isOperator(connection, actor))
+                ? new PriorityTransaction(database, Optional.empty(), true) : new PriorityTransaction(database, actor);
     }
 
     /** Runs the work like {@link Database#inTransaction}, and again if it was cancelled. */
@@ -117,15 +128,13 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
 
     private <T> T attempt(Database.Work<T> work) {
         return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
-            int backend =
-                    Sql.first(connection, BEGIN, row -> row.getInt(1), ownSpace.isEmpty(), LOCK_CLASS).orElseThrow();
+            begin(connection);
+            int backend = Sql.first(connection, BACKEND, row -> row.getInt(1)).orElseThrow();
             CountDownLatch ended = new CountDownLatch(1);
             Threads.start("deadlock-check", () -> cancelOpponents(backend, ended));
             try {
-                if (ownSpace.isPresent()) {
-                    CancellableWork.REVOCATION.begin(connection);
-                } else {
-                    Sql.run(connection, WAIT_FOR_LOCKS);
+                if (isUrgent) {  // only now, when the second thread can clear the way
+                    Sql.run(connection, AWAIT_TURN, LOCK_CLASS, ADMINISTRATORS_TURN);
                 }
                 T result = work.on(connection);
                 CancellableWork.end(connection);
@@ -135,6 +144,18 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
                 ended.countDown();
             }
         }));
+    }
+
+    private void begin(Connection connection) throws SQLException {
+        if (ownSpace.isPresent()) {
+            CancellableWork.REVOCATION.begin(connection);
+            return;
+        }
+        if (!isUrgent) {
+            CancellableWork.ADMINISTRATION.begin(connection);
+        }
+        Sql.run(connection, AWAIT_TURN, LOCK_CLASS, isUrgent ? URGENT_TURN : ADMINISTRATORS_TURN);
+        Sql.run(connection, WAIT_FOR_LOCKS);
     }
 
     public void run(Database.Step step) {
@@ -148,6 +169,9 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace) 
         CancellableWork.CHANGE.cancelBlockers(database, backend);
         if (ownSpace.isEmpty()) {
             CancellableWork.REVOCATION.cancelBlockers(database, backend);  // it runs again afterwards
+        }
+        if (isUrgent) {
+            CancellableWork.ADMINISTRATION.cancelBlockers(database, backend);
         }
     }
 

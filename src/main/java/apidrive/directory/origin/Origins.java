@@ -242,6 +242,11 @@ public final class Origins {
         return account(connection, LOCK_ACCOUNT, actor);
     }
 
+    /** Whether a client administers with a token or link for which no account answers, as from {@code admin-link}. */
+    public static boolean isOperator(Connection connection, Audit.Actor actor) throws SQLException {
+        return actor.isAdministrator() && account(connection, actor).isEmpty() && actor.hasAccess(connection);
+    }
+
     /** Returns the account that {@link #lockAccount} would lock. */
     static Optional<UUID> account(Connection connection, Audit.Actor actor) throws SQLException {
         return actor.account().isPresent() ? actor.account() : account(connection, ACCOUNT, actor);
