@@ -107,8 +107,10 @@ public final class Suspension {
     /** No quota may refuse a removal. So a thing with 40 origins is suspended instead of getting heirs. */
     private static final String MARK_CROWDED = MARK.formatted("""
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
-                SELECT count(*) FROM directory.origin AS other
-                 WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s)"""
+                SELECT count(*) FROM (
+                    SELECT FROM directory.origin AS other
+                     WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s
+                     LIMIT 40) AS first)"""
             .formatted(OUTLIVES, Origins.MANAGES, WideningSql.IS_COUNTED));
     /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
     private static final String MARK_UNREVIEWED = MARK.formatted("""
