@@ -96,6 +96,8 @@ public final class AccessCheckJob implements Job {
             }
         } catch (SqlFailure e) {
             LOG.debug("a request goes on, because the directory failed", e);
+        } catch (RuntimeException e) {  // the other requests must still be checked
+            LOG.warn("a request goes on, because the check of its access failed", e);
         }
     }
 }
