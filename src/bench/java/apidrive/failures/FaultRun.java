@@ -36,7 +36,7 @@ final class FaultRun implements AutoCloseable {
     /** {@code hold} is the duration of a fault; {@code pause} is the time between two requests of a client. */
     FaultRun(Cluster cluster, long seed, Duration hold, Duration pause, PrintStream out) {
         this.cluster = cluster;
-        this.clients = new Clients(3, 3, pause, CLIENT_TIMEOUT);
+        this.clients = new Clients(cluster.nodes().size(), cluster.nodes().size(), pause, CLIENT_TIMEOUT);
         this.random = new Random(seed);
         this.hold = hold;
         this.out = out;

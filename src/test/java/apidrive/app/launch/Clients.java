@@ -27,7 +27,7 @@ import apidrive.common.wire.Chunk;
 
 /**
  * Generates load: writers store chunks of all sizes, while readers retrieve acknowledged ones. Each request tries the
- * nodes in random order until one succeeds.
+ * nodes until one succeeds. Each writer and reader begins with another node, so that they never all wait for one.
  */
 public final class Clients implements AutoCloseable {
     private static final int CHECKERS = 16;
@@ -90,10 +90,12 @@ public final class Clients implements AutoCloseable {
         working = true;
         stopTimeout = timeout.multipliedBy(nodes.length + 1);
         for (int i = 0; i < writers; i++) {
-            running.add(executor.submit(() -> repeat(() -> write(shuffled(nodes)))));
+            List<URI> order = rotated(nodes, i);
+            running.add(executor.submit(() -> repeat(() -> write(order))));
         }
         for (int i = 0; i < readers; i++) {
-            running.add(executor.submit(() -> repeat(() -> read(shuffled(nodes)))));
+            List<URI> order = rotated(nodes, i);
+            running.add(executor.submit(() -> repeat(() -> read(order))));
         }
     }
 
@@ -243,9 +245,9 @@ public final class Clients implements AutoCloseable {
         }
     }
 
-    private static List<URI> shuffled(URI... nodes) {
+    private static List<URI> rotated(URI[] nodes, int distance) {
         List<URI> order = new ArrayList<>(List.of(nodes));
-        Collections.shuffle(order, ThreadLocalRandom.current());
+        Collections.rotate(order, distance);
         return order;
     }
 
