@@ -30,11 +30,12 @@ record ReceivedRights(Connection connection, int space, Caller mover, List<Grant
     private static final String IS_SUSPENDED = "SELECT FROM directory.origin WHERE target = ANY (?) AND needs_review";
     /**
      * The origins of a recipient's shares, and of its roles in the groups that have received them, with each widened
-     * share that lacks their account. The reset of a manager finds what came through its group by {@code first_space}.
+     * share that lacks their account. A manager needs one for each group, because suspending its role there finds them
+     * by {@code first_space}.
      */
     private static final String MISSING = """
             FROM (SELECT DISTINCT ON (account, source)
-                         *, CASE kind WHEN 'share' THEN first_space ELSE space END AS source
+                         *, CASE kind WHEN 'role' THEN space ELSE first_space END AS source
                     FROM directory.origin
                    WHERE target = ANY (?::uuid[] || ?::uuid) AND account IS NOT NULL AND %s
                      AND (kind = 'share' AND space = ? OR kind IN ('role', 'member')

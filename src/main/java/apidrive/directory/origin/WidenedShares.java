@@ -25,7 +25,7 @@ import apidrive.directory.right.Caller;
 public final class WidenedShares {
     /** A limited credential needs an origin of its own, because it can be suspended without a reset. */
     private static final String IS_OF_MOVER = "(? OR credential = ?::uuid)";
-    /** Of one account on one share. Removing the account takes a time that grows with the square of this. */
+    /** A mover with so many on a share gets no more. The time to remove an account grows with their square. */
     private static final int MAX_ORIGINS = 5;
     private static final String WITHOUT_ORIGIN = WIDENED + """
             AND NOT EXISTS (SELECT FROM (SELECT * FROM directory.origin WHERE target = share.id OFFSET 0) AS own
