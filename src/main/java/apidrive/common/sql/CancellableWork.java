@@ -22,6 +22,9 @@ public enum CancellableWork {
             WITH RECURSIVE blocker (pid) AS (
                 SELECT unnest(pg_blocking_pids(?)) UNION SELECT unnest(pg_blocking_pids(pid)) FROM blocker)
             SELECT pg_cancel_backend(pid) FROM blocker JOIN pg_stat_activity USING (pid) WHERE application_name = ?""";
+    private static final String CANCEL_ALL = """
+            SELECT pg_cancel_backend(pid) FROM pg_stat_activity
+             WHERE application_name = ? AND datname = current_database() AND usename = current_user""";
 
     private final String applicationName;
 
@@ -57,5 +60,11 @@ public enum CancellableWork {
      */
     public void cancelBlockers(Database database, int backend) {
         database.rows(CANCEL, row -> true, backend, applicationName);
+    }
+
+    /** Cancels all work of this kind in the database. Call it repeatedly, like {@link #cancelBlockers}. */
+    public void cancelAll(Connection connection) throws SQLException {
+        Sql.run(connection, "SELECT pg_stat_clear_snapshot()");  // a transaction keeps its first view of the sessions
+        Sql.run(connection, CANCEL_ALL, applicationName);
     }
 }

@@ -255,6 +255,8 @@ public final class Accounts {
             Audit.recordSuccess(connection, actor, "change-account",
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
             Sql.run(connection, UPDATE, displayName, isAdministrator, isDisabled, account.id());
+        } else {
+            actor.requireAccess(connection);  // the request may have waited behind the actor's lock-out
         }
         if (update.isDisabled().isPresent()) {
             Sql.run(connection, OVERRULE_PROVIDER, account.id());

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param ownSpace that of the ordinary account that acts. Empty for an administrator, whose transactions run one at a
  *                 time, and have priority over those of other accounts
- * @param isUrgent whether it also has priority over those of administrators, which then begin again
+ * @param isUrgent whether it also has priority over those of administrators; see {@link AdministratorsLock}
  */
 public record PriorityTransaction(Database database, Optional<String> ownSpace, boolean isUrgent) {
     private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
@@ -43,14 +43,8 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
     private static final Duration PATIENCE = FIRST_TRY.plusSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
     private static final int ATTEMPTS = 10;  // an opponent must win each of them
-    private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
-    private static final int ADMINISTRATORS_TURN = 0;
-    private static final int URGENT_TURN = 1;
 
     private static final String BACKEND = "SELECT pg_backend_pid()";
-    private static final String AWAIT_TURN = "SELECT pg_advisory_xact_lock(?, ?)";
-    /** Also on a connection that is reserved for short work: only the two transactions with a turn get this far. */
-    private static final String WAIT_FOR_LOCKS = "SET LOCAL lock_timeout = 0";
     /** A reset counts from its end, because an intruder can delay it, and begin a sign-in or a rewind meanwhile. */
     private static final String DATE_RESETS =
             "UPDATE directory.account SET reset_at = GREATEST(reset_at, clock_timestamp()) WHERE reset_at = now()";
@@ -79,7 +73,7 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
         return new PriorityTransaction(database, Optional.empty(), false);
     }
 
-    /** An operator's lock-out is urgent: an administrator's intruder can queue slow changes, but is no operator. */
+    /** An operator's lock-out is urgent, because an intruder in an administrator's account can queue slow changes. */
     static PriorityTransaction ofLockOut(Database database, Audit.Actor actor) {
         return database.autocommit(connection -> Origins.isOperator(connection, actor))
                 ? new PriorityTransaction(database, Optional.empty(), true) : new PriorityTransaction(database, actor);
@@ -133,9 +127,6 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
             CountDownLatch ended = new CountDownLatch(1);
             Threads.start("deadlock-check", () -> cancelOpponents(backend, ended));
             try {
-                if (isUrgent) {  // only now, when the second thread can clear the way
-                    Sql.run(connection, AWAIT_TURN, LOCK_CLASS, ADMINISTRATORS_TURN);
-                }
                 T result = work.on(connection);
                 CancellableWork.end(connection);
                 Sql.run(connection, DATE_RESETS);
@@ -149,13 +140,11 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
     private void begin(Connection connection) throws SQLException {
         if (ownSpace.isPresent()) {
             CancellableWork.REVOCATION.begin(connection);
-            return;
+        } else if (isUrgent) {
+            AdministratorsLock.acquireUrgently(connection, PATIENCE);
+        } else {
+            AdministratorsLock.acquire(connection);
         }
-        if (!isUrgent) {
-            CancellableWork.ADMINISTRATION.begin(connection);
-        }
-        Sql.run(connection, AWAIT_TURN, LOCK_CLASS, isUrgent ? URGENT_TURN : ADMINISTRATORS_TURN);
-        Sql.run(connection, WAIT_FOR_LOCKS);
     }
 
     public void run(Database.Step step) {
@@ -170,16 +159,13 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
         if (ownSpace.isEmpty()) {
             CancellableWork.REVOCATION.cancelBlockers(database, backend);  // it runs again afterwards
         }
-        if (isUrgent) {
-            CancellableWork.ADMINISTRATION.cancelBlockers(database, backend);
-        }
     }
 
     private void cancelOpponents(int backend, CountDownLatch ended) {
         long start = System.nanoTime();
         while (!Uninterruptibles.awaitUninterruptibly(ended, CHECK_INTERVAL)) {
             try {
-                database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, LOCK_CLASS);
+                database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, AdministratorsLock.CLASS);
                 if (System.nanoTime() - start > PATIENCE.toNanos()) {
                     cancelSlowWork(backend);
                 }

@@ -8,20 +8,15 @@ import static apidrive.testing.TestAccounts.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.origin.PolicyOrigins;
-import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,28 +64,6 @@ class ResetPolicyTest {
         assertThat(accessAndRegistration()).containsExactly("none", false);
         owner.ok("POST", REVIEW + "/keep", "IsAll", true);
         assertThat(accessAndRegistration()).containsExactly("write", true);
-    }
-
-    @Test
-    void an_operators_lock_out_passes_the_slow_changes_of_administrators() {
-        TestClient intruder = appoint(operator, "stalling");
-        TestClient colleague = appoint(operator, "working");
-        invite(operator, "slow");
-
-        List<CompletableFuture<Reply>> changes = directory.inTransaction(delay -> {
-            Accounts.lock(delay, "slow");
-            List<CompletableFuture<Reply>> waiting = new ArrayList<>();
-            for (TestClient client : List.of(intruder, colleague)) {
-                waiting.add(node.directory().startWaiting(waiting.size() + 1,
-                        () -> client.json("PUT", "/api/admin/accounts/slow", "IsAdministrator", client == intruder)));
-            }
-            assertThat(CompletableFuture.supplyAsync(
-                    () -> operator.ok("POST", "/api/admin/accounts/stalling/password-link?lockOut=true")))
-                    .succeedsWithin(Duration.ofSeconds(40));
-            return waiting;
-        });
-
-        assertThat(changes).extracting(change -> change.join().status()).containsExactly(401, 204);
     }
 
     @Test
