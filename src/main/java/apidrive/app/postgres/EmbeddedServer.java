@@ -43,8 +43,7 @@ final class EmbeddedServer implements AutoCloseable {
         server.setup.create(server.process.programs(), password);
         server.setup.writeAccess();
         server.process.stop();  // a node that was killed leaves its server running
-        server.port = server.setup.choosePort();
-        server.launch();
+        server.launchOnFreePort();
         server.watcher.start();
         return server;
     }
@@ -88,6 +87,22 @@ final class EmbeddedServer implements AutoCloseable {
 
     private DataSource superuser(String database) {
         return ServerSetup.superuser(port, database, password);
+    }
+
+    /** Another program can take the chosen port before PostgreSQL opens it. */
+    private void launchOnFreePort() throws IOException {
+        int first = setup.choosePort();
+        port = first;
+        try {
+            launch();
+        } catch (IOException e) {
+            port = setup.choosePort(first);
+            if (port == first || process.isRunning()) {
+                throw e;
+            }
+            LOG.info("the embedded PostgreSQL takes another port, because its first is in use port={}", port);
+            launch();
+        }
     }
 
     private void launch() throws IOException {
