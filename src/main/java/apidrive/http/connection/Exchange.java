@@ -15,6 +15,7 @@ import apidrive.common.batch.QueueState;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
+import apidrive.http.Shutdown;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
@@ -57,6 +58,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final boolean onlyReads;
     private final boolean isFromProxy;
     private final FilterChain route;
+    private final Shutdown shutdown;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
     private final Pace pace = new Pace();
@@ -86,6 +88,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
         this.isFromProxy = shared.addresses().isProxy(request.getRemoteAddr());
         this.route = route;
+        this.shutdown = new Shutdown(request.getServletContext());
         this.async = request.startAsync();
         this.containerResponse = response;
         this.in = new RequestBody(this, request, response, pace);
@@ -411,7 +414,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         }
     }
 
-    /** Fails the streams and waits for the route, because the container is about to reuse the request object. */
+    /**
+     * Fails the streams and waits for the route, because the container is about to reuse the request object. A server
+     * that stops reuses none, and would wait for one route after another.
+     */
     private synchronized void stopRoute() {
         if (state == State.DONE && routeThread == null) {
             return;
@@ -422,7 +428,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         notifyAll();
         long start = System.nanoTime();
         try {
-            while (routeThread != null && routeThread != Thread.currentThread()) {
+            while (routeThread != null && routeThread != Thread.currentThread() && !shutdown.hasBegun()) {
                 // Tomcat holds the socket's lock here, so a route that needs this lock cannot end.
                 Duration limit = in.isCallingContainer() ? CONTAINER_CALL_TIME : ROUTE_END_TIMEOUT;
                 if (System.nanoTime() - start >= limit.toNanos()) {
