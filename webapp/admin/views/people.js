@@ -5,7 +5,7 @@ import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
 import { bytes, date } from '../format.js';
 import { createGroup, edit, titleOf } from './people/dialogs.js';
-import { invite } from './people/invite.js';
+import { invite, lockOutDeleted } from './people/invite.js';
 import { inviteMany } from './people/invite-many.js';
 
 const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no search field
@@ -61,7 +61,11 @@ export const people = {
         type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name',
         input: ({ target }) => draw(target.value.trim().toLowerCase()),
       })),
-      lists);
+      lists,
+      all.length === 0 ? '' : card('', el('details', {}, el('summary', {}, 'If an account is taken over'),
+        el('p', {}, 'Edit the account, reset its password, and lock it. If the intruder has deleted it, its name is '
+          + 'enough.'),
+        el('button', { class: 'quiet', type: 'button', click: () => lockOutDeleted(tools) }, 'Lock out by name'))));
   },
 };
 

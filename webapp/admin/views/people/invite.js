@@ -96,6 +96,26 @@ export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify 
   });
 }
 
+/** An intruder may have deleted the robbed account, or turned it into a group, after appointing others. */
+export function lockOutDeleted({ reload, notify }) {
+  const dialog = openDialog('Lock out a deleted account');
+  dialog.show(form([
+    el('p', {}, 'The administrators that this account appointed, also through others, lose their rights until you '
+      + 'keep them. Single sign-on is suspended too if they have changed it. An account that has this name now is '
+      + 'locked, and needs a new password.'),
+    field('Name of the deleted account', { name: 'name', required: true, autocomplete: 'off' }),
+  ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name }) => {
+    const link = await api.post(`accounts/${encodeURIComponent(name.trim())}/password-link?lockOut=true`);
+    if (link.Url === null) {
+      dialog.close();
+    } else {
+      showLink(dialog, link);
+    }
+    await reload();
+    notify(`The administrators that came through ${name} are suspended.`);
+  }));
+}
+
 export function removeFactor({ Name }, { reload, notify }) {
   confirmAction(`Remove the second factor of ${Name}?`,
     `${Name} is signed out everywhere, and the password alone then signs in. Make sure that it is really ${Name} who `
@@ -107,6 +127,11 @@ export function removeFactor({ Name }, { reload, notify }) {
 }
 
 function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
+  if (Url === null) {
+    dialog.show(el('p', {}, `${Name} is locked out, but gets no link: the account is gone, or has no password here.`),
+      el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
+    return;
+  }
   dialog.show(MailFailure && el('p', { class: 'error' }, `The e-mail was not sent: ${sentence(MailFailure)}`),
     el('p', {}, SentTo ? `The invitation is sent to ${SentTo}. You can also pass on its link yourself. `
       : `Send this link to ${Name}, who chooses a password with it. `,

@@ -14,6 +14,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.SpacePurge;
 import apidrive.directory.Spaces;
+import apidrive.directory.origin.Sponsor;
 import apidrive.directory.right.GroupRole;
 
 /**
@@ -174,7 +175,7 @@ public final class Departures {
         Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
         if (leaver.isDistrusted()) {
             revocation.endEverything(true);
-            Exposures.endWithAppointees(connection, person, actor);
+            Exposures.endWithAppointees(connection, Sponsor.of(person), actor);
         } else {
             revocation.endCredentials();
         }

@@ -12,6 +12,7 @@ import java.util.UUID;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Sponsor;
 import apidrive.directory.origin.Suspension;
 
 /**
@@ -123,11 +124,11 @@ public final class Exposures {
      * Then suspends its administrators and providers, with {@code issuer} as in {@link Suspension#ofAppointees}.
      * The newer tokens of the exposed accounts that are spared never administer.
      */
-    static void endWithAppointees(Connection connection, Account sponsor, Optional<UUID> issuer, Audit.Actor actor)
+    static void endWithAppointees(Connection connection, Sponsor sponsor, Optional<UUID> issuer, Audit.Actor actor)
             throws SQLException {
         Sql.rows(connection, LOCK_PROVIDERS, row -> true);
         end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
-        Suspension.ofAppointees(connection, sponsor.id(), issuer);
+        Suspension.ofAppointees(connection, sponsor, issuer);
         end(connection, TAKE_PASSWORDS, sponsor.name(), actor);
         Sql.run(connection, LIMIT_TOKENS, sponsor.name());
     }
@@ -136,7 +137,7 @@ public final class Exposures {
      * Ends the access for an administrator's request, and spares that administrator. Throws FORBIDDEN if the request
      * would suspend its own token, because it is unknown who has that.
      */
-    static void endWithAppointees(Connection connection, Account sponsor, Audit.Actor actor) throws SQLException {
+    static void endWithAppointees(Connection connection, Sponsor sponsor, Audit.Actor actor) throws SQLException {
         Origins.lockAccount(connection, actor);
         Optional<UUID> issuer = Origins.personBehind(connection, actor);
         boolean hadAccess = actor.hasAccess(connection);

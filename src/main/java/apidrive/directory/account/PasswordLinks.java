@@ -2,6 +2,7 @@ package apidrive.directory.account;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
@@ -12,10 +13,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Sponsor;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.TokenText;
 
@@ -24,6 +27,7 @@ public final class PasswordLinks {
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final Duration RESET_LIFETIME = Duration.ofDays(1);
     private static final String CREATE_LINK = "create-password-link";  // in the audit log
+    private static final String LOCK_OUT = "lock-out";
 
     /** An invitation, or a link that resets a password. */
     public record Link(TokenText token, Instant endsAt) {
@@ -44,10 +48,13 @@ public final class PasswordLinks {
      * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
      *                 the link is used, and can revoke it by changing the password
      * @return empty for an account of the LDAP server, which can only be locked out; otherwise that throws FORBIDDEN.
-     *         Also empty for a group, whose lock-out suspends the appointees of the person who had its name
+     *         Also empty for a group or a deleted account, whose lock-out suspends the appointees of the person who
+     *         had that name
      */
     public Optional<Link> create(String name, boolean locksOut, Audit.Actor actor) {
-        return create(name, locksOut, Optional.empty(), actor);
+        return locksOut
+                ? PriorityTransaction.ofLockOut(database, actor).call(connection -> lockOut(connection, name, actor))
+                : Optional.of(create(name, Optional.empty(), actor));
     }
 
     /**
@@ -56,47 +63,64 @@ public final class PasswordLinks {
      * address, and NOT_FOUND.
      */
     public Link createInvitation(String name, String email, Audit.Actor actor) {
-        return create(name, false, Optional.of(email), actor).orElseThrow();
+        return create(name, Optional.of(email), actor);
     }
 
-    private Optional<Link> create(String name, boolean locksOut, Optional<String> invited, Audit.Actor actor) {
-        PriorityTransaction transaction =
-                locksOut ? PriorityTransaction.ofLockOut(database, actor) : new PriorityTransaction(database, actor);
-        return transaction.call(connection -> {
+    private Link create(String name, Optional<String> invited, Audit.Actor actor) {
+        return new PriorityTransaction(database, actor).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, name);
             if (invited.isPresent() && (account.hasPassword() || !account.email().equals(invited))) {
                 throw MALFORMED.because(account.name() + " has a password already, or another e-mail address");
             }
             if (account.isGroup()) {
-                if (!locksOut) {
-                    throw MALFORMED.because("a group has no password");
-                }
-                Audit.recordSuccess(connection, actor, "lock-out", account.name());
-                Exposures.endWithAppointees(connection, account, actor);
-                return Optional.empty();
+                throw MALFORMED.because("a group has no password");
             }
-            if (!locksOut) {
-                LdapAccounts.refuse(connection, account);
-            }
-            Optional<UUID> creator =
-                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
-            Audit.recordSuccess(connection, actor, CREATE_LINK, account.name());
-            if (locksOut) {
-                Audit.recordSuccess(connection, actor, "lock-out", account.name());
-                new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
-                SecondFactors.delete(connection, account.id());
-                Exposures.endWithAppointees(connection, account, actor);  // also if it has been demoted
-            }
+            LdapAccounts.refuse(connection, account);
+            Optional<Audit.Actor> creator = recordCreator(connection, account, actor);
             Accounts.deleteLinks(connection, account.id());
-            if (locksOut && LdapAccounts.includes(connection, account.id())) {
-                return Optional.empty();
-            }
-            Link link = insert(connection, account, invited.isPresent() ? Credential.MAILED_LINK : account.name());
-            if (!creator.equals(Optional.of(account.id()))) {  // a reset deletes the account's own links anyway
-                Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, link.token().id()), actor);
-            }
-            return Optional.of(link);
+            return insert(connection, account, invited.isPresent() ? Credential.MAILED_LINK : account.name(), creator);
         });
+    }
+
+    private Optional<Link> lockOut(Connection connection, String name, Audit.Actor actor) throws SQLException {
+        Account account;
+        try {
+            account = Accounts.lockForRevocation(connection, name);
+        } catch (ProblemException e) {
+            if (!NOT_FOUND.matches(e)) {
+                throw e;
+            }
+            Sponsor deleted = Sponsor.findDeleted(connection, Account.parseName(name).orElse("")).orElseThrow(() ->
+                    NOT_FOUND.because("there is no account '" + name + "', and none that remains came through it"));
+            lockOutAppointees(connection, deleted, actor);
+            return Optional.empty();
+        }
+        if (account.isGroup()) {
+            lockOutAppointees(connection, Sponsor.of(account), actor);
+            return Optional.empty();
+        }
+        Optional<Audit.Actor> creator = recordCreator(connection, account, actor);
+        Audit.recordSuccess(connection, actor, LOCK_OUT, account.name());
+        new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
+        SecondFactors.delete(connection, account.id());
+        Exposures.endWithAppointees(connection, Sponsor.of(account), actor);  // also if it has been demoted
+        return LdapAccounts.includes(connection, account.id()) ? Optional.empty()
+                : Optional.of(insert(connection, account, account.name(), creator));
+    }
+
+    private static void lockOutAppointees(Connection connection, Sponsor sponsor, Audit.Actor actor)
+            throws SQLException {
+        Audit.recordSuccess(connection, actor, LOCK_OUT, sponsor.name());
+        Exposures.endWithAppointees(connection, sponsor, actor);
+    }
+
+    /** Returns the actor if the link needs an origin. An account's own links need none: its reset deletes them. */
+    private static Optional<Audit.Actor> recordCreator(Connection connection, Account account, Audit.Actor actor)
+            throws SQLException {
+        Optional<UUID> creator =
+                Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+        Audit.recordSuccess(connection, actor, CREATE_LINK, account.name());
+        return creator.equals(Optional.of(account.id())) ? Optional.empty() : Optional.of(actor);
     }
 
     /**
@@ -108,14 +132,19 @@ public final class PasswordLinks {
             Account account = Accounts.lock(connection, name);
             Audit.recordSuccess(connection, new Audit.Actor(Subjects.EVERYBODY, client), CREATE_LINK, account.name());
             Accounts.deleteMailedLinks(connection, account.id());
-            return insert(connection, account, Credential.MAILED_LINK);
+            return insert(connection, account, Credential.MAILED_LINK, Optional.empty());
         });
     }
 
-    private Link insert(Connection connection, Account account, String name) throws SQLException {
+    private Link insert(Connection connection, Account account, String name, Optional<Audit.Actor> creator)
+            throws SQLException {
         Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
-        return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
-                Credential.Kind.LINK, name, false, Optional.of(end))), end);
+        TokenText token = Credentials.create(connection,
+                new Credential.Draft(Optional.of(account.id()), Credential.Kind.LINK, name, false, Optional.of(end)));
+        if (creator.isPresent()) {
+            Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, token.id()), creator.get());
+        }
+        return new Link(token, end);
     }
 
     /** Returns an invitation or reset link without using it up. Throws UNAUTHENTICATED if it has ended. */

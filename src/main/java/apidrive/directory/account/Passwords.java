@@ -18,6 +18,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Sponsor;
 import apidrive.directory.secret.CommonPasswords;
 
 /**
@@ -171,7 +172,7 @@ public final class Passwords {
     private static void suspendAppointees(Connection connection, Account account, Optional<UUID> issuer, String client)
             throws SQLException {
         if (account.isAdministrator()) {
-            Exposures.endWithAppointees(connection, account, issuer, Audit.Actor.of(account, client));
+            Exposures.endWithAppointees(connection, Sponsor.of(account), issuer, Audit.Actor.of(account, client));
         }
     }
 

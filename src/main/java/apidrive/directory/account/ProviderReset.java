@@ -8,6 +8,7 @@ import java.util.Optional;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Sponsor;
 
 /** The reset of an account by its owner, who signs in through an identity provider and has no password to change. */
 public record ProviderReset(Database database) {
@@ -40,7 +41,7 @@ public record ProviderReset(Database database) {
                     .endEverything(false);
             Audit.Actor actor = Audit.Actor.of(account, device.client());
             if (account.isAdministrator()) {
-                Exposures.endWithAppointees(connection, account, Optional.empty(), actor);
+                Exposures.endWithAppointees(connection, Sponsor.of(account), Optional.empty(), actor);
             }
             Audit.recordSuccess(connection, actor, "reset-account", account.name());
             Sessions.Opened session =

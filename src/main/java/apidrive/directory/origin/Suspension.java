@@ -159,8 +159,8 @@ public final class Suspension {
     private static final String MARK_UNMANAGED = MARK.formatted("NOT " + Origins.MANAGES);
     private static final String DEMOTE = """
             UPDATE directory.account SET is_administrator = false
-             WHERE is_administrator AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
-               AND account <> ? AND account IS DISTINCT FROM ?::uuid
+             WHERE is_administrator AND ? = ANY (sponsors)
+               AND account IS DISTINCT FROM ?::uuid AND account IS DISTINCT FROM ?::uuid
             RETURNING account""";
     private static final String MARK_DEMOTED = """
             UPDATE directory.origin SET needs_review = true, account = NULL
@@ -175,11 +175,11 @@ public final class Suspension {
     private static final String MARK_LEFT_SHARES = """
             UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
              WHERE me.account = origin.account AND kind = 'share' AND NOT needs_review AND %s
-               AND (SELECT name FROM directory.account WHERE account = ?) = ANY (me.sponsors)
+               AND ? = ANY (me.sponsors)
             RETURNING number, kind""".formatted(IS_LOST);
     private static final String MARK_PROVIDERS = """
             UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.provider
-             WHERE id = origin.provider AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
+             WHERE id = origin.provider AND ? = ANY (sponsors)
             RETURNING number, origin.kind""";
     private static final String END_PROVIDER_SESSIONS = """
             DELETE FROM directory.session WHERE provider IN (SELECT kind FROM directory.provider WHERE is_suspended)
@@ -225,13 +225,14 @@ public final class Suspension {
      *
      * @param issuer the administrator who created the reset link, and keeps the rights
      */
-    public static void ofAppointees(Connection connection, UUID account, Optional<UUID> issuer) throws SQLException {
-        suspend(connection, MARK_PROVIDERS, account);
+    public static void ofAppointees(Connection connection, Sponsor sponsor, Optional<UUID> issuer)
+            throws SQLException {
+        suspend(connection, MARK_PROVIDERS, sponsor.name());
         Sql.run(connection, END_PROVIDER_SESSIONS, issuer.orElse(null));
         List<UUID> demoted;
         do {  // an appointee may have appointed another while the statement waited for its row
-            demoted = Sql.rows(connection, DEMOTE, row -> row.getObject(1, UUID.class), account, account,
-                    issuer.orElse(null));
+            demoted = Sql.rows(connection, DEMOTE, row -> row.getObject(1, UUID.class), sponsor.name(),
+                    sponsor.account().orElse(null), issuer.orElse(null));
             for (UUID appointee : demoted) {
                 if (Sql.run(connection, MARK_DEMOTED, appointee) == 0) {
                     Sql.run(connection, ADD_DEMOTED, appointee);
@@ -242,7 +243,7 @@ public final class Suspension {
                 Sql.run(connection, HAND_OVER, appointee);
             }
         } while (!demoted.isEmpty());
-        suspend(connection, MARK_LEFT_SHARES, account);
+        suspend(connection, MARK_LEFT_SHARES, sponsor.name());
     }
 
     /**

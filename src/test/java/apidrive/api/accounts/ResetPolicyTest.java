@@ -67,6 +67,22 @@ class ResetPolicyTest {
     }
 
     @Test
+    void the_name_of_a_deleted_administrator_locks_out_its_appointees() {
+        TestClient intruder = appoint(appoint(appoint(operator, "erased"), "between"), "remaining");
+        TestClient colleague = appoint(operator, "unrelated");
+        intruder.ok("DELETE", "/api/admin/accounts/erased");
+        intruder.ok("DELETE", "/api/admin/accounts/between");
+        operator.post("/api/admin/accounts/erased/password-link").is(404);
+        operator.post("/api/admin/accounts/mistyped/password-link?lockOut=true").is(404);
+        intruder.get(POLICY).is(200);
+
+        operator.ok("POST", "/api/admin/accounts/Erased/password-link?lockOut=true");
+
+        intruder.get(POLICY).is(403);
+        colleague.get(POLICY).is(200);
+    }
+
+    @Test
     void a_colleague_who_saves_or_narrows_the_policy_hides_nothing() {
         appoint(operator, "bea").ok("PUT", POLICY, "PublicAccess", "write", "Registration", true);
         operator.ok("PUT", POLICY, "PublicAccess", "read", "Registration", true, "MaxLinkDays", 7);

@@ -2,6 +2,7 @@ package apidrive.api.pages;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -42,6 +43,7 @@ class SignInPagesIT {
             browser.type("password", Keys.chord(Keys.CONTROL, "a"), PASSWORD, Keys.ENTER);
             browser.awaitText("My files");
 
+            lockOutDeletedAdministrator(admin);
             inviteThirty();
             Totp app = requireAndSetUpFactor();
             String recoveryCode = browser.find(".recovery-codes li").getText();
@@ -132,6 +134,20 @@ class SignInPagesIT {
         browser.assertFitsAndIsAccessible("security-with-factor");
         assertThat(browser.driver.manage().getCookieNamed("apidrive_session").getExpiry())
                 .isAfter(Instant.now().plus(Duration.ofDays(29)));
+    }
+
+    private void lockOutDeletedAdministrator(TestClient operator) {
+        TestClient intruder = appoint(appoint(operator, "robbed"), "intruder");
+        intruder.ok("DELETE", "/api/admin/accounts/robbed");
+        browser.open(node.uri("/admin/#people"));
+        browser.awaitText("If an account is taken over");
+        browser.clickOn("main summary");
+        browser.assertFitsAndIsAccessible("people-break-in");
+        browser.click("Lock out by name");
+        browser.assertFitsAndIsAccessible("lock-out-deleted");
+        browser.type("name", "robbed", Keys.ENTER);
+        browser.awaitText("came through robbed are suspended");
+        intruder.get("/api/admin/accounts").is(403);
     }
 
     private void removeFactorAsAdministrator() {
