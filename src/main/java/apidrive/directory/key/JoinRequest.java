@@ -20,6 +20,8 @@ import com.nimbusds.jose.jwk.ECKey;
  */
 public record JoinRequest(NodeId token, NodeId node, ECKey answerKey) {
     private static final String PURPOSE = "apidrive join request";
+    /** Characters; a key has 126. A longer text could contain a certificate that fills the heap. */
+    private static final int MAX_KEY_LENGTH = 256;
 
     /** Returns the body of a request, signed by the token and by the node. */
     public static Document sign(NodeKey token, NodeKey node, ECKey answerKey) {
@@ -34,6 +36,9 @@ public record JoinRequest(NodeId token, NodeId node, ECKey answerKey) {
     public static JoinRequest verify(Document body) {
         try {
             String answerText = body.text("AnswerKey").orElse("");
+            if (answerText.length() > MAX_KEY_LENGTH) {
+                throw MALFORMED.because("AnswerKey has more than " + MAX_KEY_LENGTH + " characters");
+            }
             byte[] token = decode(body, "TokenKey");
             byte[] node = decode(body, "NodeKey");
             byte[] message = message(NodeId.of(token), NodeId.of(node), answerText);

@@ -24,6 +24,10 @@ public final class JwtSigner {
     /** How long a token is valid. */
     public static final Duration LIFETIME = Duration.ofMinutes(15);
 
+    private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
+    /** No other header is parsed: it could contain a certificate of 14 KB that takes 26 MB of heap. */
+    private static final String PREFIX = HEADER.toBase64URL() + ".";
+
     /** A token in compact form. */
     public record Jwt(String text, Instant expiresAt) {
     }
@@ -42,7 +46,7 @@ public final class JwtSigner {
         Instant end = now.plus(LIFETIME);
         JWTClaimsSet.Builder all = new JWTClaimsSet.Builder().issueTime(Date.from(now)).expirationTime(Date.from(end));
         claims.members().forEach(all::claim);
-        SignedJWT jwt = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), all.build());
+        SignedJWT jwt = new SignedJWT(HEADER, all.build());
         try {
             jwt.sign(new MACSigner(keys.current()));
         } catch (JOSEException e) {
@@ -53,7 +57,8 @@ public final class JwtSigner {
 
     /** Returns the claims; empty if the token is malformed, is not signed with an accepted key, or has expired. */
     public Optional<Document> verify(String text) {
-        return keys.all().stream().flatMap(key -> verify(text, key).stream()).findFirst();
+        return !text.startsWith(PREFIX) ? Optional.empty()
+                : keys.all().stream().flatMap(key -> verify(text, key).stream()).findFirst();
     }
 
     private Optional<Document> verify(String text, byte[] key) {
@@ -62,7 +67,7 @@ public final class JwtSigner {
             boolean isValid = jwt.verify(new MACVerifier(key))
                     && jwt.getJWTClaimsSet().getExpirationTime().toInstant().isAfter(clock.instant());
             return isValid ? Optional.of(Format.JSON.readDocument(jwt.getPayload().toBytes())) : Optional.empty();
-        } catch (ParseException | JOSEException | RuntimeException e) {  // some malformed headers throw unchecked
+        } catch (ParseException | JOSEException | RuntimeException e) {  // some malformed tokens throw unchecked
             return Optional.empty();
         }
     }

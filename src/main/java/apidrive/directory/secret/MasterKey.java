@@ -19,6 +19,8 @@ import com.nimbusds.jose.crypto.DirectEncrypter;
 /** A key that is not in the database. It encrypts secrets that must stay readable, and signs JWTs. Thread-safe. */
 public final class MasterKey implements Seal {
     private static final String ENCRYPTION = "stored secrets";
+    /** Characters. A longer header could contain a certificate that fills the heap before it is authenticated. */
+    private static final int MAX_HEADER_LENGTH = 256;
 
     private final KeyRing ring;
 
@@ -80,6 +82,9 @@ public final class MasterKey implements Seal {
     }
 
     private static Optional<String> decrypt(String encrypted, byte[] key) {
+        if (encrypted.indexOf('.') > MAX_HEADER_LENGTH) {
+            return Optional.empty();
+        }
         try {
             JWEObject jwe = JWEObject.parse(encrypted);
             jwe.decrypt(new DirectDecrypter(key));

@@ -35,7 +35,6 @@ import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
-import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
@@ -50,7 +49,7 @@ public record OidcClient(OidcHttp http, Provider provider, OidcSettings settings
     public static OidcClient discover(OidcHttp http, Provider provider) {
         URI url = OidcSettings.discoveryUrl(provider.issuer());
         OIDCProviderMetadata metadata = parse(url + " is not the metadata of a provider", http.get(url),
-                answer -> OIDCProviderMetadata.parse(answer.getBodyAsJSONObject()));
+                OidcAnswers::metadata);
         if (!metadata.getIssuer().getValue().equals(provider.issuer())) {
             throw PROVIDER_FAILED.because("the provider calls itself " + quote(metadata.getIssuer().getValue())
                     + ", but the settings have the issuer " + provider.issuer());
@@ -85,7 +84,7 @@ public record OidcClient(OidcHttp http, Provider provider, OidcSettings settings
         if (!answer.indicatesSuccess()) {
             throw PROVIDER_FAILED.because("the provider refuses the code: " + describe(answer));
         }
-        OIDCTokens tokens = parse("the provider sends no tokens", answer, OIDCTokenResponse::parse).getOIDCTokens();
+        OIDCTokens tokens = parse("the provider sends no valid tokens", answer, OidcAnswers::tokens);
         Claims claims = new Claims(validate(tokens.getIDToken(), attempt), settings.groupsClaim());
         if (claims.areComplete() || metadata.getUserInfoEndpointURI() == null) {
             return claims;
@@ -113,7 +112,7 @@ public record OidcClient(OidcHttp http, Provider provider, OidcSettings settings
 
     JWKSet keys() {
         URI url = secure("address of its keys", metadata.getJWKSetURI());
-        return parse(url + " is not a set of keys", http.get(url), answer -> JWKSet.parse(answer.getBody()));
+        return parse(url + " is not a set of keys", http.get(url), OidcAnswers::keys);
     }
 
     /** Returns the status and the error of an answer (RFC 6749 §5.2). */
