@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.client.ApiDriveCommand;
+import apidrive.common.tls.HelloExtensions;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
@@ -20,6 +21,7 @@ public final class Program {
 
     /** Runs a command and returns its exit code; {@code unpacked} is a folder that is deleted at exit. */
     public static int run(Path war, Path unpacked, String[] args) {
+        HelloExtensions.disable();
         TrustedCertificates.addFromEnvironment(unpacked);
         ServeCommand serve = new ServeCommand(war, unpacked);
         AdminLinkCommand adminLink = new AdminLinkCommand();

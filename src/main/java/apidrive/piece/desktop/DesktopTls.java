@@ -8,6 +8,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.function.Supplier;
+import apidrive.common.tls.HelloExtensions;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -17,12 +18,15 @@ import javax.net.ssl.X509ExtendedKeyManager;
 
 import apidrive.common.tls.ServerCertificate;
 import apidrive.common.wire.DesktopProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * TLS for members. Clients of the extended protocol always get the drive's self-signed certificate, so renewing the
  * configured one never breaks their pin. Thread-safe.
  */
 public final class DesktopTls {
+    private static final Logger LOG = LoggerFactory.getLogger(DesktopTls.class);
     private static final String SELF_SIGNED = "self-signed";
     private static final String CONFIGURED = "configured";
     private static final int CACHED_SESSIONS = 16;  // members stay connected, and a stranger's session can be large
@@ -35,6 +39,10 @@ public final class DesktopTls {
      */
     public DesktopTls(Supplier<ServerCertificate> selfSigned, Supplier<ServerCertificate> configured)
             throws GeneralSecurityException {
+        if (!HelloExtensions.areDisabled()) {
+            LOG.warn("Any client of the TLS port for members can fill the heap. Give Java the option {}",
+                    HelloExtensions.JAVA_OPTION);
+        }
         this.context = SSLContext.getInstance("TLS");
         KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, configured));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);

@@ -2,7 +2,10 @@ package apidrive.app.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.HexFormat;
 
 import apidrive.DocumentedCommands;
 import apidrive.testing.Ports;
@@ -37,6 +40,7 @@ class HttpsIT {
             assertThat(run("get https://localhost:" + sosPort + "/alive")).isEqualTo("alive");
             assertThat(run("get https://none.s3.localhost:" + port + "/file")).contains("<Error>");
             run("get --fail --insecure https://127.0.0.1:" + port + "/health/live");
+            assertIgnoresExtensionsWithNames();
 
             run(ISSUE);
 
@@ -45,6 +49,23 @@ class HttpsIT {
                     + Path.of(System.getProperty("apidrive-test.war")).toAbsolutePath() + " slots --server $url");
             assertThat(node.output()).doesNotContain("certificate is not for");
         }
+    }
+
+    /** Java would answer each of these empty extensions with an alert, if it parsed them. */
+    private void assertIgnoresExtensionsWithNames() throws IOException {
+        String extensions = "002b0003020304" + "000a00040002001d" + "000d0006000404030804"  // TLS 1.3 and algorithms
+                + "003300020000"  // no key share, so the answer is a hello that asks for one
+                + "00050000" + "00110000" + "002f0000";  // status_request, its version 2, certificate_authorities
+        String hello = "0303" + "00".repeat(32) + "00" + "00021301" + "0100" + withLength(extensions);
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(HexFormat.of().parseHex("160301" + withLength("0100" + withLength(hello))));
+            assertThat(socket.getInputStream().read()).as("a handshake record, not an alert").isEqualTo(22);
+        }
+    }
+
+    private static String withLength(String hex) {
+        return "%04x".formatted(hex.length() / 2) + hex;
     }
 
     private String run(String script) throws Exception {
