@@ -7,8 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -61,13 +60,17 @@ public final class OverQuotaJob implements Job {
     private record Shortage(long freeBytes, Map<String, Excess> excess) {
         static final Shortage NONE = new Shortage(Long.MAX_VALUE, Map.of());
 
-        long excessOf(Set<String> owners) {
-            return owners.stream().map(excess::get).filter(Objects::nonNull).distinct().mapToLong(Excess::bytes).sum();
+        /** A space counts only with what the client has uploaded there, because others may have caused the rest. */
+        long excessCausedBy(Uploads client) {
+            Map<Excess, Long> uploaded = new HashMap<>();
+            client.byOwner().forEach((owner, bytes) -> Optional.ofNullable(excess.get(owner))
+                    .ifPresent(space -> uploaded.merge(space, bytes, Long::sum)));
+            return uploaded.entrySet().stream().mapToLong(one -> Math.min(one.getKey().bytes(), one.getValue())).sum();
         }
     }
 
-    /** What a client has uploaded lately, and the ids of the owners that got it. */
-    private record Uploads(LongAdder bytes, Set<String> owners) {
+    /** The bytes that a client has uploaded lately, in all and by the id of the owner that got them. */
+    private record Uploads(LongAdder bytes, Map<String, Long> byOwner) {
     }
 
     private final Database directory;
@@ -77,7 +80,7 @@ public final class OverQuotaJob implements Job {
     /** By the owner id of an account; for strangers, by that of the space. */
     private final LoadingCache<String, Uploads> uploads = Caffeine.newBuilder()
             .expireAfterWrite(UPLOADS_COUNT_FOR).maximumSize(MAX_CLIENTS).executor(Runnable::run)
-            .build(client -> new Uploads(new LongAdder(), ConcurrentHashMap.newKeySet()));
+            .build(client -> new Uploads(new LongAdder(), new ConcurrentHashMap<>()));
     private volatile Shortage shortage = Shortage.NONE;
 
     public OverQuotaJob(Database directory, BooleanSupplier isDirectoryUp, Supplier<Capacity> capacity) {
@@ -125,7 +128,7 @@ public final class OverQuotaJob implements Job {
         Uploads uploaded = uploadedBy(client, owner);
         Shortage last = shortage;
         boolean isHeldToQuotas = uploaded.bytes().sum() > last.freeBytes()
-                && (client.isStranger() || last.excessOf(uploaded.owners()) > last.freeBytes());
+                && (client.isStranger() || last.excessCausedBy(uploaded) > last.freeBytes());
         Excess excess = last.excess().get(owner.id());
         if (excess != null && (isHeldToQuotas || excess.bytes() > last.freeBytes())) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and with earlier versions, trash and unfinished "
@@ -134,7 +137,7 @@ public final class OverQuotaJob implements Job {
         }
         if (bytes > 0) {
             uploaded.bytes().add(client.isStranger() ? STRANGER_FACTOR * bytes : bytes);
-            uploaded.owners().add(owner.id());
+            uploaded.byOwner().merge(owner.id(), bytes, Long::sum);
         }
     }
 

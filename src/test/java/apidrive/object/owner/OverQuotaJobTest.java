@@ -76,8 +76,9 @@ class OverQuotaJobTest extends RowsOnly {
         try (Reservation backup = limits.reserveIn(Owner.ofSpace("bob"), bob.owner(), QUOTA, () -> QUOTA)) {
             backup.add(90 * MB);
         }
+        limits.reserveIn(Owner.ofSpace("ada"), bob.owner(), QUOTA, () -> QUOTA).add(1);  // does not cause its excess
         leaveFree(81 * MB);
-        upload("bob", 1).close();
+        upload("bob", 50 * MB).close();
 
         leaveFree(79 * MB);
 
