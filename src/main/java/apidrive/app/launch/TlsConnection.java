@@ -114,7 +114,7 @@ final class TlsConnection extends SslConnection {
 
     @Override
     protected SSLEngineResult unwrap(SSLEngine engine, ByteBuffer input, ByteBuffer output) throws SSLException {
-        SSLEngineResult result = super.unwrap(engine, input, output);
+        SSLEngineResult result = KeyUpdateLimit.unwrap(engine, input, output);
         if (result.bytesConsumed() > 0 && result.bytesProduced() == 0) {
             long earned = (getBytesIn() + getBytesOut()) / BYTES_PER_FURTHER_RECORD;
             if (emptyRecords.incrementAndGet() > MAX_EMPTY_RECORDS + earned) {

@@ -2,17 +2,21 @@ package apidrive.app.launch;
 
 import static apidrive.testing.HangGuard.MAX_WAIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.commons.lang3.reflect.FieldUtils.readField;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.DataInputStream;
+import java.io.Flushable;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
@@ -193,14 +197,40 @@ class TlsConnectionTest {
     @CsvSource({"TLSv1.2, 10, true", "TLSv1.2, 500, false", "TLSv1.3, 500, false"})
     void refuses_a_session_with_hundreds_of_signature_algorithms(String version, int count, boolean isAnswered)
             throws Exception {
-        Process client = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djdk.tls.client.SignatureSchemes=" + "ecdsa_secp256r1_sha256,".repeat(count),
-                "-cp", System.getProperty("java.class.path"), ClientProcess.class.getName(), version,
-                Integer.toString(connector.getLocalPort())).redirectErrorStream(true).start();
-
-        String output = new String(client.getInputStream().readAllBytes(), UTF_8);
+        String output = run(ClientProcess.class, version,
+                "-Djdk.tls.client.SignatureSchemes=" + "ecdsa_secp256r1_sha256,".repeat(count));
 
         assertThat(output.contains(" 404 ")).as(output).isEqualTo(isAnswered);
+    }
+
+    @Test
+    void refuses_a_record_with_many_key_updates() throws Exception {
+        assertThat(run(KeyUpdatesProcess.class, "TLSv1.3", "--add-opens=java.base/sun.security.ssl=ALL-UNNAMED"))
+                .contains("internal_error");
+    }
+
+    private String run(Class<?> client, String version, String option) throws IOException {
+        return new String(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                option, "-cp", System.getProperty("java.class.path"), client.getName(), version,
+                Integer.toString(connector.getLocalPort())).redirectErrorStream(true).start().getInputStream()
+                .readAllBytes(), UTF_8);
+    }
+
+    /** Sends 100 key updates in one record, which no public method of Java can, and fails with the server's alert. */
+    static final class KeyUpdatesProcess {
+        public static void main(String[] arguments) throws Exception {
+            SSLSocket socket = connect(arguments[0], Integer.parseInt(arguments[1]));
+            socket.setSoTimeout(30_000);
+            socket.startHandshake();
+            Object records = readField(readField(socket, "conContext", true), "outputRecord", true);
+            byte[] updates = HexFormat.of().parseHex("1800000100".repeat(100));
+            Method encode =
+                    records.getClass().getDeclaredMethod("encodeHandshake", byte[].class, int.class, int.class);
+            encode.setAccessible(true);
+            encode.invoke(records, updates, 0, updates.length);
+            ((Flushable) records).flush();
+            System.out.println(socket.getInputStream().read());
+        }
     }
 
     /** Prints the answer for a TLS version and a port. Java 17 sets signature algorithms only for a whole process. */
