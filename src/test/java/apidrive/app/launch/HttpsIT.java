@@ -55,6 +55,7 @@ class HttpsIT {
     private void assertIgnoresExtensionsWithNames() throws IOException {
         String extensions = "002b0003020304" + "000a00040002001d" + "000d0006000404030804"  // TLS 1.3 and algorithms
                 + "003300020000"  // no key share, so the answer is a hello that asks for one
+                + "00000000"  // server_name
                 + "00050000" + "00110000" + "002f0000";  // status_request, its version 2, certificate_authorities
         String hello = "0303" + "00".repeat(32) + "00" + "00021301" + "0100" + withLength(extensions);
         try (Socket socket = new Socket("127.0.0.1", port)) {
