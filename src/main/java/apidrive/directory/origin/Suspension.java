@@ -104,14 +104,17 @@ public final class Suspension {
             SELECT FROM directory.account WHERE account = ANY (ARRAY(
                    SELECT account FROM directory.origin WHERE kind IN ('role', 'member') AND person = ?))
              ORDER BY account FOR NO KEY UPDATE""";
-    /** No quota may refuse a removal. So a thing with 40 origins is suspended instead of getting heirs. */
+    /** No quota may refuse a removal. So a thing with 40 origins and heirs is suspended instead. */
     private static final String MARK_CROWDED = MARK.formatted("""
             origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
                 SELECT count(*) FROM (
                     SELECT FROM directory.origin AS other
                      WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s
-                     LIMIT 40) AS first)"""
+                     LIMIT 40) AS first) + ?"""
             .formatted(OUTLIVES, Origins.MANAGES, WideningSql.IS_COUNTED));
+    private static final String COUNT_SPONSORS = """
+            SELECT count(*) FROM directory.account
+             WHERE name IN (SELECT unnest(sponsors) FROM directory.account WHERE account = ?)""";
     /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
     private static final String MARK_UNREVIEWED = MARK.formatted("""
             NOT %s AND EXISTS (
@@ -286,7 +289,8 @@ public final class Suspension {
         Shares.deleteUnauthorized(connection, account);
         suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
         suspend(connection, MARK_UNREVIEWED, account);
-        suspend(connection, MARK_CROWDED, account, space.orElse(null));
+        suspend(connection, MARK_CROWDED, account, space.orElse(null),
+                Sql.first(connection, COUNT_SPONSORS, row -> row.getLong(1), account).orElseThrow());
         if (Sql.run(connection, INHERIT, heir.orElse(null), actor.credential().orElse(null), actor.isAdministrator(),
                 space.orElse(null), account) > 0) {
             Sql.run(connection, LOCK_HEIRS, account);

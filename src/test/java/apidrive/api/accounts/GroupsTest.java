@@ -376,6 +376,22 @@ class GroupsTest {
     }
 
     @Test
+    void the_link_of_a_member_with_40_sponsors_is_suspended_instead_of_getting_their_origins() {
+        String link = createLink(editor.browser(), team + "/plan");
+        String[] sponsors = IntStream.range(0, 40).mapToObj(number -> "sponsor" + number).toArray(String[]::new);
+        for (String sponsor : sponsors) {
+            admin.ok("POST", "/api/admin/accounts", "Name", sponsor);
+        }
+        node.directory().update("UPDATE directory.account SET sponsors = ? WHERE name = ?", sponsors, editor.name());
+
+        manager.browser().delete(member(editor)).is(204);
+
+        stranger.get(link).is(404);
+        manager.browser().ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        stranger.get(link).is(200);
+    }
+
+    @Test
     void the_reset_of_an_administrator_covers_a_manager_that_was_deleted() {
         SyncApp robbed = newAdministrator();
         SyncApp helper = SyncApp.invite(admin, "helper");
