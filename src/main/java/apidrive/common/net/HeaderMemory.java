@@ -21,7 +21,7 @@ public final class HeaderMemory {
         return count('&', url);
     }
 
-    /** Counts a field, or its cookies. Jetty keeps parsed cookies until the connection ends. */
+    /** Counts a field, or its cookies. Tomcat parses them for each request. */
     public static int itemsOfField(String name, String value) {
         return 1 + (name.equalsIgnoreCase("Cookie") ? count(';', value) : 0);
     }

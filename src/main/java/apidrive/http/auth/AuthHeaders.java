@@ -5,8 +5,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +17,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 import apidrive.http.RequestPath;
-import jakarta.servlet.http.Cookie;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Reads credentials from request headers, and writes authentication challenges. */
@@ -66,13 +67,18 @@ public final class AuthHeaders {
         return secret;
     }
 
-    /** Returns a cookie; empty if a page of another origin made the browser send it. */
+    /**
+     * Returns the first cookie with this name (RFC 6265 §4.2.1); empty if a page of another origin made the browser
+     * send it. Do not use {@code getCookies}: Jetty keeps a copy of the field for each invalid character in it.
+     */
     public static Optional<String> cookie(HttpServletRequest request, String name) {
         if (isCrossOrigin(request)) {
             return Optional.empty();
         }
-        return Stream.ofNullable(request.getCookies()).flatMap(Arrays::stream)
-                .filter(cookie -> cookie.getName().equals(name)).map(Cookie::getValue).findFirst();
+        String prefix = name + "=";
+        return Collections.list(request.getHeaders("Cookie")).stream()
+                .flatMap(Splitter.on(';').trimResults()::splitToStream).filter(pair -> pair.startsWith(prefix))
+                .findFirst().map(pair -> CharMatcher.is('"').trimFrom(pair.substring(prefix.length())));
     }
 
     /** Returns the token that a page must send with its session cookie on writes. Other sites cannot know it. */

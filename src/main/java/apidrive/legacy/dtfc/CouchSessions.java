@@ -6,7 +6,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -17,7 +16,6 @@ import apidrive.common.wire.Format;
 import apidrive.http.auth.AuthHeaders;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,13 +53,8 @@ final class CouchSessions {
      * or CouchDB does not answer.
      */
     Optional<String> user(HttpServletRequest request, String address) {
-        if (sessionUrl.isEmpty() || request.getCookies() == null || AuthHeaders.isCrossOrigin(request)) {
-            return Optional.empty();
-        }
-        return Arrays.stream(request.getCookies()).filter(cookie -> cookie.getName().equals(COOKIE))
-                .map(Cookie::getValue)
-                .filter(value -> VALUE.matcher(value).matches()).findFirst().flatMap(value -> user(value, address))
-                .map(PREFIX::concat);
+        return sessionUrl.flatMap(any -> AuthHeaders.cookie(request, COOKIE)).filter(VALUE.asMatchPredicate())
+                .flatMap(value -> user(value, address)).map(PREFIX::concat);
     }
 
     private Optional<String> user(String cookie, String address) {

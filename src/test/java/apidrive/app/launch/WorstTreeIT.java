@@ -301,6 +301,12 @@ class WorstTreeIT {
     }
 
     @Test
+    void a_cookie_with_thousands_of_invalid_characters_does_not_fill_the_heap() throws IOException {
+        assertThat(Raw.exchange(url.getPort(), "GET /api/drive/account HTTP/1.1\r\nHost: localhost\r\n"
+                + "Connection: close\r\nCookie: a=\"" + ",".repeat(32_000) + "\r\n\r\n")).startsWith("HTTP/1.1 401");
+    }
+
+    @Test
     void the_media_types_of_clients_do_not_stay_in_the_heap() throws Exception {
         long before = node.instances(JERSEY_CACHE_KEY);
         for (int i = 0; i < 30; i++) {
