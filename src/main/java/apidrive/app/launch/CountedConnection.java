@@ -8,9 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import apidrive.common.net.ClientNetwork;
 import apidrive.common.net.HeaderMemory;
 import apidrive.http.connection.SlowClientFilter;
+import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpParser;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.MetaData;
@@ -129,6 +131,13 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                 });
             }
         };
+    }
+
+    @Override
+    protected HttpParser newHttpParser(HttpCompliance compliance) {
+        // Only Jetty's own parser reveals the handler.
+        HttpParser.RequestHandler handler = (HttpParser.RequestHandler) super.newHttpParser(compliance).getHandler();
+        return new ShortFieldsParser(handler, getHttpConfiguration(), compliance);
     }
 
     @Override

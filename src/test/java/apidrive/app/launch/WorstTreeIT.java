@@ -307,6 +307,16 @@ class WorstTreeIT {
     }
 
     @Test
+    void a_field_that_is_slow_to_split_must_be_short_except_in_a_body() throws IOException {
+        String line = "transfer-encoding: a=" + "a;".repeat(1_000) + "\r\n";
+        String start = "POST /api/drive/join HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+
+        assertThat(Raw.exchange(url.getPort(), start + line + "\r\n")).startsWith("HTTP/1.1 431");
+        assertThat(Raw.exchange(url.getPort(), start + "Content-Length: " + line.length() + "\r\n\r\n" + line))
+                .startsWith("HTTP/1.1 415");
+    }
+
+    @Test
     void the_media_types_of_clients_do_not_stay_in_the_heap() throws Exception {
         long before = node.instances(JERSEY_CACHE_KEY);
         for (int i = 0; i < 30; i++) {
