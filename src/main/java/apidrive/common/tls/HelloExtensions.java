@@ -1,5 +1,7 @@
 package apidrive.common.tls;
 
+import java.util.List;
+
 /**
  * Keeps Java's TLS servers from parsing the names in a client's hello. Java copies the rest of an X.500 name for each
  * value of indefinite length (X.690 §8.1.3.6), so 32 KB take 58 MB of heap. It also sorts the accents of a host name
@@ -23,6 +25,7 @@ public final class HelloExtensions {
     }
 
     public static boolean areDisabled() {
-        return System.getProperty(PROPERTY, "").contains(WITH_NAMES);
+        return List.of(System.getProperty(PROPERTY, "").split(","))
+                .containsAll(List.of(WITH_NAMES.split(",")));
     }
 }
