@@ -30,7 +30,7 @@ final class TlsConnection extends SslConnection {
     /** The heap that TLS adds to a connection: the engine, and an unfinished record or handshake message. */
     static final int HEAP_BYTES = 48 * 1024;
 
-    /** Parsed, a hello that lists many certificate authorities takes 21 times its length. */
+    /** An estimate of a parsed hello. The worst known, with thousands of key shares, takes 77 times its length. */
     private static final int HEAP_PER_HANDSHAKE_BYTE = 32;
     /** Only this much is freed after a handshake, because the session keeps lists from a larger hello. */
     private static final int USUAL_HANDSHAKE_HEAP = 2_048 * HEAP_PER_HANDSHAKE_BYTE;

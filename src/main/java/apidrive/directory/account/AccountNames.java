@@ -9,7 +9,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Subjects;
 
-/** Decides which names a new account or group can get. Methods take a result of {@link Account#parseName}. */
+/** Decides which names a new account or group can get. Methods take names in lower case. */
 public final class AccountNames {
     /** The name of the account that owns the access key from the settings. No other account can have it. */
     public static final String OF_SETTINGS = "s3";
