@@ -83,6 +83,8 @@ final class JettyServer {
         webapp.setTempDirectory(Files.createDirectory(folder.resolve("webapp")).toFile());
         webapp.setThrowUnavailableOnStartupException(true);
         webapp.setInitParameter("apidrive.fail-fast", "true");  // see NodeListener.FAIL_FAST
+        webapp.setErrorHandler(new ErrorPage());
+        server.setErrorHandler(new ErrorPage());
         server.setHandler(new GracefulHandler(webapp));
         server.setStopTimeout(STOP_MILLIS);
         serve.accessLog().ifPresent(file -> server.setRequestLog(new AccessLog(file)));

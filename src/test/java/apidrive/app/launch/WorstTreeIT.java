@@ -317,6 +317,13 @@ class WorstTreeIT {
     }
 
     @Test
+    void the_error_page_of_jetty_ignores_what_the_client_accepts() throws IOException {
+        assertThat(Raw.exchange(url.getPort(), "GET /WEB-INF/x HTTP/1.1\r\nHost: localhost\r\n"
+                + "Accept: application/json\r\nAccept-Charset: " + "a,".repeat(15_000) + "\r\n\r\n"))
+                .startsWith("HTTP/1.1 404").contains("text/html");
+    }
+
+    @Test
     void the_media_types_of_clients_do_not_stay_in_the_heap() throws Exception {
         long before = node.instances(JERSEY_CACHE_KEY);
         for (int i = 0; i < 30; i++) {
