@@ -107,7 +107,7 @@ class ResetWidenedSharesTest {
     @ValueSource(strings = {"rename", "restore", "rewind"})
     void a_link_inside_a_folder_that_gets_its_path_is_suspended(String way) {
         String link = createLink(colleague, team + "/press/old/file");
-        Instant before = Instant.now();
+        Instant before = node.now();
         colleague.post(top + (way.equals("restore") ? "press/?trash" : "press/?move=news/")).ok();
 
         switch (way) {
@@ -161,7 +161,7 @@ class ResetWidenedSharesTest {
 
     @Test
     void a_rewind_suspends_only_the_links_into_which_it_moves_something() {
-        Instant before = Instant.now();
+        Instant before = node.now();
         colleague.post(top + "press/wages/file?move=wages").is(200);
         String link = createLink(colleague, team + "/press/");
         String other = createLink(colleague, team + "/plans/");

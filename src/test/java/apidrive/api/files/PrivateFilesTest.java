@@ -187,7 +187,7 @@ class PrivateFilesTest {
         byte[] data = random(100_005);
         pia.put(FILES + "pia/plans/a", data);
         String link = link(pia, "pia", "plans/a");
-        Instant before = Instant.now();
+        Instant before = node.now();
         pia.ok("POST", FILES + "pia/plans/?move=plans/&space=club");
 
         rewind(pia, "pia", before);

@@ -73,7 +73,7 @@ class ObjectLockTest {
     /** The thief has an access key without a limit, and also the password and an administrator's token. */
     @Test
     void a_leaked_key_cannot_destroy_a_backup_in_compliance_mode_through_any_protocol() {
-        Instant before = Instant.now();
+        Instant before = account.node().now();
         String id = put(s3, "COMPLIANCE");
 
         attackThroughS3(id);

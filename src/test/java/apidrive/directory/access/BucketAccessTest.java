@@ -126,7 +126,7 @@ class BucketAccessTest {
     @Test
     void a_bucket_that_a_rewind_takes_out_of_the_trash_is_closed() {
         allow("s3:GetObject", "*");
-        Instant before = Instant.now();
+        Instant before = node.now();
         owner.delete("/dav/opener/" + bucket + "/").is(204);
 
         owner.post(FILES + "opener/?rewind=" + before).is(200);
