@@ -125,7 +125,8 @@ final class SharedTransactions {
                 throw e;
             }
             LOG.debug("changes run alone count={}", batch.size(), e);
-            outage = Optional.of(e).filter(any -> e instanceof SqlFailure sql && sql.isOutage());
+            outage = Optional.of(e).filter(any -> e instanceof SqlFailure sql && sql.isOutage()
+                    && !sql.is(SqlFailure.QUERY_CANCELED));
         } finally {
             if (!isCommitted) {
                 batch.forEach(queued -> queued.outcome = Optional.empty());

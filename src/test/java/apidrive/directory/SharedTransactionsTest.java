@@ -107,6 +107,20 @@ class SharedTransactionsTest extends RowsOnly {
     }
 
     @Test
+    void the_changes_of_a_cancelled_transaction_run_alone() {
+        database.execute("""
+                CREATE FUNCTION directory.cancel() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN PERFORM pg_cancel_backend(pg_backend_pid()), pg_sleep(5); END';
+                CREATE TRIGGER cancel BEFORE INSERT ON directory.content EXECUTE FUNCTION directory.cancel()""");
+        Queued<WrittenVersion> change = write(ada, "file", 1, NONE);
+
+        commit(change);
+
+        database.execute("DROP FUNCTION directory.cancel CASCADE");
+        assertThat(change.outcome()).isEmpty();
+    }
+
+    @Test
     void concurrent_writers_fill_the_quota_exactly() {
         long written = countSuccesses(16, QUOTA_EXCEEDED, writer -> put(ada, "ada/new/" + writer, 100));
 

@@ -48,14 +48,16 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
     /** A reset counts from its end, because an intruder can delay it, and begin a sign-in or a rewind meanwhile. */
     private static final String DATE_RESETS =
             "UPDATE directory.account SET reset_at = GREATEST(reset_at, clock_timestamp()) WHERE reset_at = now()";
-    private static final String CANCEL_OPPONENTS = """
+    private static final String OPPONENTS = """
             WITH RECURSIVE chain (blocker, waits_for) AS (
                 SELECT pid, pid FROM unnest(pg_blocking_pids(?)) AS pid
                  UNION
                 SELECT blocker, unnest(pg_blocking_pids(waits_for)) FROM chain)
-            SELECT pg_cancel_backend(blocker) FROM chain
+            SELECT blocker FROM chain
              WHERE waits_for = ? AND blocker NOT IN (
                    SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ?::integer AND granted)""";
+    private static final String CANCEL_OPPONENTS =
+            "SELECT pg_cancel_backend(blocker) FROM (" + OPPONENTS + ") AS opponent WHERE blocker = ANY (?)";
 
     PriorityTransaction(Database database, String name, boolean isAdministrator) {
         this(database, isAdministrator ? Optional.empty() : Optional.of(name), false);
@@ -161,11 +163,23 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
         }
     }
 
+    /**
+     * Looks twice, because each call of {@code pg_blocking_pids} sees another moment. A session that gives up its wait
+     * in between, and queues again, seems to be both before and behind this one. A real deadlock stays.
+     */
+    private void winDeadlocks(int backend) {
+        Integer[] suspects = database.rows(OPPONENTS, row -> row.getInt(1), backend, backend, AdministratorsLock.CLASS)
+                .toArray(Integer[]::new);
+        if (suspects.length > 0) {
+            database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, AdministratorsLock.CLASS, suspects);
+        }
+    }
+
     private void cancelOpponents(int backend, CountDownLatch ended) {
         long start = System.nanoTime();
         while (!Uninterruptibles.awaitUninterruptibly(ended, CHECK_INTERVAL)) {
             try {
-                database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, AdministratorsLock.CLASS);
+                winDeadlocks(backend);
                 if (System.nanoTime() - start > PATIENCE.toNanos()) {
                     cancelSlowWork(backend);
                 }
