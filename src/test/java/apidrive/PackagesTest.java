@@ -77,7 +77,7 @@ class PackagesTest {
     /** The launcher runs with few libraries; the classes of a node are loaded later, from the WAR. */
     @ArchTest
     static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()
-            .that().resideInAPackage("apidrive.app.launch")
+            .that().resideInAnyPackage("apidrive.app.launch", "apidrive.app.jetty")
             .should().dependOnClassesThat(resideInAPackage("apidrive..")
                     .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.client..", "apidrive.common..")))
                     .or(resideInAPackage("apidrive.common.sql"))

@@ -10,8 +10,8 @@
  * {@link apidrive.app.database.DirectoryLocation} knows where the directory is, and
  * {@link apidrive.app.database.DirectoryFinder} asks the peers.
  *
- * <p>{@code launch} makes the WAR executable, {@code postgres} runs the embedded PostgreSQL, and {@code failover}
- * the standbys of an embedded directory. {@code backup} and {@code recovery} have the commands that save a drive and
- * bring it back.
+ * <p>{@code launch} makes the WAR executable, and {@code jetty} is its web server. {@code postgres} runs the embedded
+ * PostgreSQL, and {@code failover} the standbys of an embedded directory. {@code backup} and {@code recovery} have the
+ * commands that save a drive and bring it back.
  */
 package apidrive.app;

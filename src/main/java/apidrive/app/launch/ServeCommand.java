@@ -8,6 +8,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
+import apidrive.app.jetty.JettyServer;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
@@ -68,8 +69,7 @@ final class ServeCommand {
         HEADERS.forEach(logger -> logger.setLevel(Level.SEVERE));
         try (JobRunner jobs = new JobRunner(InstantSource.system())) {
             NodeConfig config = ConfigReader.ofProcess();
-            JettyServer server = new JettyServer(war, unpacked, config,
-                    config.serve().tls().map(files -> TlsContext.start(files, config.url(), jobs)));
+            JettyServer server = new JettyServer(war, unpacked, config, jobs);
             server.start();
             IdleMemory.release();
             PrintWriter out = parsed.commandSpec().commandLine().getOut();

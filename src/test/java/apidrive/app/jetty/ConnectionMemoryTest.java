@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import static apidrive.common.net.HeaderMemory.CONNECTION_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;

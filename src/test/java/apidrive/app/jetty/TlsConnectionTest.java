@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import static apidrive.testing.HangGuard.MAX_WAIT;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import java.io.IOException;
 import java.net.URI;
@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.JobRunner;
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
@@ -27,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A Jetty server that deploys the WAR at the root context path, as a servlet container would. */
-final class JettyServer {
+public final class JettyServer {
     private static final Logger LOG = LoggerFactory.getLogger(JettyServer.class);
     private static final int THREADS = 200;
     private static final int IDLE_THREADS = 8;
@@ -57,12 +58,16 @@ final class JettyServer {
     private final NodeConfig.Serve serve;
     private final Optional<TlsContext> tls;
 
-    /** Prepares a server on all ports of {@code config}. Unpacks the WAR below {@code folder}. */
-    JettyServer(Path war, Path folder, NodeConfig config, Optional<TlsContext> tls) throws IOException {
+    /**
+     * Prepares a server on all ports of {@code config}. Unpacks the WAR below {@code folder}.
+     *
+     * @param jobs reloads the TLS certificate, if there is one
+     */
+    public JettyServer(Path war, Path folder, NodeConfig config, JobRunner jobs) throws IOException {
         this.server = new Server(new QueuedThreadPool(THREADS, IDLE_THREADS, THREAD_IDLE_MILLIS), null,
                 new ArrayByteBufferPool(0, BUFFER_STEP_BYTES, OUTPUT_BYTES));  // the default pools only up to 64 KiB
         this.serve = config.serve();
-        this.tls = tls;
+        this.tls = serve.tls().map(files -> TlsContext.start(files, config.url(), jobs));
         this.memory = ConnectionMemory.ofProcess(tls.isPresent());
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
@@ -110,7 +115,7 @@ final class JettyServer {
     }
 
     /** Starts the server and waits until it serves; throws if the node cannot start. */
-    void start() throws Exception {
+    public void start() throws Exception {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "apidrive-stop"));
         try {
             server.start();
@@ -120,12 +125,14 @@ final class JettyServer {
         }
     }
 
-    URI url() {
+    /** Returns the URL of the main port, with a slash at the end. */
+    public URI url() {
         return URI.create(serve.scheme() + "://" + HostPort.normalizeHost(serve.host()) + ":"
                 + connector.getLocalPort() + "/");
     }
 
-    void join() throws InterruptedException {
+    /** Waits until the server has stopped. */
+    public void join() throws InterruptedException {
         server.join();
     }
 

@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 

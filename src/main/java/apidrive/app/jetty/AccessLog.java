@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;

@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import java.nio.ByteBuffer;
 import java.security.Provider;

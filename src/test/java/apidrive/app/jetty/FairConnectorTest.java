@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.app.jetty;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
