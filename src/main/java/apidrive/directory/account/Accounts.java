@@ -22,6 +22,8 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Spaces;
+import apidrive.directory.origin.Appointees;
+import apidrive.directory.origin.Heirs;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.PolicyOrigins;
@@ -265,7 +267,7 @@ public final class Accounts {
             Suspension.ofLostRights(connection, account.id(), actor);
         }
         if (account.isAdministrator() && !isAdministrator) {
-            Suspension.showRolesOf(connection, account.id());
+            Appointees.showRolesOf(connection, account.id());
         }
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id(), Optional.empty());
@@ -316,7 +318,7 @@ public final class Accounts {
     public void delete(String name, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
             Account account = lockForRevocation(connection, name);
-            Suspension.inheritMovedShares(connection, account.id());
+            Heirs.inheritMovedShares(connection, account.id());
             Spaces.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);
         });

@@ -11,6 +11,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Appointees;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Sponsor;
 import apidrive.directory.origin.Suspension;
@@ -121,14 +122,14 @@ public final class Exposures {
 
     /**
      * Ends the access to the accounts that {@code sponsor} has exposed; the session or credential of the actor stays.
-     * Then suspends its administrators and providers, with {@code issuer} as in {@link Suspension#ofAppointees}.
+     * Then suspends its administrators and providers, with {@code issuer} as in {@link Appointees#suspend}.
      * The newer tokens of the exposed accounts that are spared never administer.
      */
     static void endWithAppointees(Connection connection, Sponsor sponsor, Optional<UUID> issuer, Audit.Actor actor)
             throws SQLException {
         Sql.rows(connection, LOCK_PROVIDERS, row -> true);
         end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
-        Suspension.ofAppointees(connection, sponsor, issuer);
+        Appointees.suspend(connection, sponsor, issuer);
         end(connection, TAKE_PASSWORDS, sponsor.name(), actor);
         Sql.run(connection, LIMIT_TOKENS, sponsor.name());
     }

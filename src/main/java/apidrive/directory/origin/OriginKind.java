@@ -30,7 +30,7 @@ public enum OriginKind {
     ENCRYPTION_KEY(false),
     /** An account that an administrator created, enabled, or gave a password link or an e-mail address. */
     ACCOUNT(false),
-    /** The rights of an administrator, given to an account. Only {@link Suspension#ofAppointees} suspends them. */
+    /** The rights of an administrator, given to an account. Only {@link Appointees#suspend} suspends them. */
     ADMINISTRATOR(false),
     /** A membership in a group that an administrator or an identity provider has set. */
     MEMBER(false),
