@@ -1,7 +1,5 @@
 package apidrive.http.connection;
 
-import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
-
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -17,6 +15,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
 import apidrive.http.Shutdown;
 import apidrive.http.auth.AuthHeaders;
+import apidrive.http.connection.ExchangeProgress.State;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Route;
@@ -36,15 +35,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
-    private static final Duration LINGER_TIME = Duration.ofSeconds(30);  // nginx's lingering_time
-    private static final Duration LINGER_PAUSE = Duration.ofSeconds(5);  // nginx's lingering_timeout
     private static final Duration ROUTE_END_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
-    private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final Runnable NOTHING = () -> { };
-
-    private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
 
     /** The parts that all exchanges share. {@code discarder} is the one thread that reads unwanted bodies. */
     record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Executor discarder,
@@ -68,11 +62,9 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final BlockingResponse response;
     private final AnswerEnd end;
     private final ExchangeMemory memory;
-    private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
     private final Turn turn = new Turn();
     private final QueueState queueState = new QueueState();
-    private State state = State.RECEIVING;
-    private long stateSince;
+    private final ExchangeProgress progress = new ExchangeProgress();
     private Thread routeThread;
     private boolean mayBlock;
     private boolean isDiscardQueued;
@@ -156,7 +148,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public synchronized boolean isDone() {
-        return state == State.DONE;
+        return progress.is(State.DONE);
     }
 
     @Override
@@ -171,15 +163,15 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public CompletableFuture<Void> routeSkipped() {
-        return routeSkipped;
+        return progress.routeSkipped();
     }
 
     synchronized boolean isRunning() {
-        return state == State.RUNNING;
+        return progress.is(State.RUNNING);
     }
 
     synchronized boolean isQueuedBehindProxy() {
-        return isFromProxy && state == State.QUEUED;
+        return isFromProxy && progress.is(State.QUEUED);
     }
 
     boolean isSheddable() {
@@ -207,10 +199,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public void runRoute(boolean isWorker) {
         synchronized (this) {
-            if (state != State.QUEUED) {
+            if (!progress.is(State.QUEUED)) {
                 return;
             }
-            enter(State.RUNNING);
+            progress.enter(State.RUNNING);
             routeThread = Thread.currentThread();
             mayBlock = isWorker;
         }
@@ -300,7 +292,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public synchronized void onComplete(AsyncEvent event) {
-        enter(State.DONE);
+        progress.enter(State.DONE);
         stopRoute();
         shared.open().remove(this);
     }
@@ -312,7 +304,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     /** Returns the step that must follow outside the lock. */
     private Runnable advance() {
-        return switch (state) {
+        return switch (progress.state()) {
             case RECEIVING, QUEUED -> advanceBeforeRoute();
             case RUNNING -> {
                 out.send();
@@ -329,10 +321,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             endAnswer();
             return advanceSending();
         }
-        if (state == State.QUEUED || !out.isWritable() || !in.prefetch()) {
+        if (progress.is(State.QUEUED) || !out.isWritable() || !in.prefetch()) {
             return NOTHING;
         }
-        enter(State.QUEUED);
+        progress.enter(State.QUEUED);
         boolean isBodyPending = in.isPending();
         long bodyBytes = in.bufferedBytes();
         return () -> shared.workers().run(this, row.threads(), bodyBytes, isBodyPending);
@@ -348,7 +340,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         if (request.getAttribute(Answer.NO_LINGER) != null) {
             return finish(true);
         }
-        enter(State.LINGERING);
+        progress.enter(State.LINGERING);
         return queueDiscard();
     }
 
@@ -370,35 +362,26 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             isDiscardQueued = false;
         }
         if (!isDone() && in.discard()) {
-            update(NOTHING);  // the timer ends this after LINGER_TIME
+            update(NOTHING);  // the timer ends this once it is overdue
         }
     }
 
     private synchronized Optional<ProblemException> overdue() {
-        if (state == State.QUEUED) {
-            boolean isOverdue = isInStateLongerThan(maxWait()) && isInStateLongerThan(THREAD_START_TIME);
-            return isOverdue ? Optional.of(Workers.busy()) : Optional.empty();
-        }
-        boolean isLingering = state == State.LINGERING;
-        Duration maxPause = isLingering ? LINGER_PAUSE : shared.limits().maxPause();
-        if (pace.pause().compareTo(maxPause) > 0 || isLingering && isInStateLongerThan(LINGER_TIME)) {
-            return Optional.of(REQUEST_TIMEOUT.because("the client paused for over " + maxPause.toSeconds() + " s"));
-        }
-        return Optional.empty();
+        return progress.overdue(shared.limits(), pace.pause());
     }
 
     private void endAnswer() {
         boolean hasRouteRun = routeThread != null;
         routeThread = null;
-        if (state == State.DONE) {
+        if (progress.is(State.DONE)) {
             return;
         }
-        enter(State.SENDING);
+        progress.enter(State.SENDING);
         end.commit(Optional.ofNullable(cancellation), hasRouteRun);
     }
 
     private Runnable finish(boolean shouldAbort) {
-        enter(State.DONE);
+        progress.enter(State.DONE);
         shared.open().remove(this);
         if (shouldAbort) {
             end.abort();
@@ -419,7 +402,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
      * that stops reuses none, and would wait for one route after another.
      */
     private synchronized void stopRoute() {
-        if (state == State.DONE && routeThread == null) {
+        if (progress.is(State.DONE) && routeThread == null) {
             return;
         }
         IOException closed = new IOException("the connection is closed");
@@ -439,17 +422,5 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private void enter(State next) {
-        if (state == State.QUEUED && next != State.RUNNING) {
-            routeSkipped.complete(null);
-        }
-        state = next;
-        stateSince = System.nanoTime();
-    }
-
-    private boolean isInStateLongerThan(Duration limit) {
-        return System.nanoTime() - stateSince > limit.toNanos();
     }
 }
