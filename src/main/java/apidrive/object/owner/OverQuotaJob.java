@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -60,8 +59,14 @@ public final class OverQuotaJob implements Job {
     private record Shortage(long freeBytes, Map<String, Excess> excess) {
         static final Shortage NONE = new Shortage(Long.MAX_VALUE, Map.of());
 
+        boolean refuses(Owner owner, Owner client, Uploads uploaded) {
+            Excess ofOwner = excess.get(owner.id());
+            return ofOwner != null && (ofOwner.bytes() > freeBytes
+                    || (client.isStranger() ? uploaded.bytes() : excessCausedBy(uploaded)) > freeBytes);
+        }
+
         /** A space counts only with what the client has uploaded there, because others may have caused the rest. */
-        long excessCausedBy(Uploads client) {
+        private long excessCausedBy(Uploads client) {
             Map<Excess, Long> uploaded = new HashMap<>();
             client.byOwner().forEach((owner, bytes) -> Optional.ofNullable(excess.get(owner))
                     .ifPresent(space -> uploaded.merge(space, bytes, Long::sum)));
@@ -69,8 +74,11 @@ public final class OverQuotaJob implements Job {
         }
     }
 
-    /** The bytes that a client has uploaded lately, in all and by the id of the owner that got them. */
-    private record Uploads(LongAdder bytes, Map<String, Long> byOwner) {
+    /** The bytes that a client has uploaded lately, by the id of the owner that got them. */
+    private record Uploads(Map<String, Long> byOwner) {
+        long bytes() {
+            return byOwner.values().stream().mapToLong(Long::longValue).sum();
+        }
     }
 
     private final Database directory;
@@ -80,7 +88,7 @@ public final class OverQuotaJob implements Job {
     /** By the owner id of an account; for strangers, by that of the space. */
     private final LoadingCache<String, Uploads> uploads = Caffeine.newBuilder()
             .expireAfterWrite(UPLOADS_COUNT_FOR).maximumSize(MAX_CLIENTS).executor(Runnable::run)
-            .build(client -> new Uploads(new LongAdder(), new ConcurrentHashMap<>()));
+            .build(client -> new Uploads(new ConcurrentHashMap<>()));
     private volatile Shortage shortage = Shortage.NONE;
 
     public OverQuotaJob(Database directory, BooleanSupplier isDirectoryUp, Supplier<Capacity> capacity) {
@@ -126,25 +134,20 @@ public final class OverQuotaJob implements Job {
      */
     void admit(Owner owner, Owner client, long bytes) {
         Uploads uploaded = uploadedBy(client, owner);
-        Shortage last = shortage;
-        boolean isHeldToQuotas = uploaded.bytes().sum() > last.freeBytes()
-                && (client.isStranger() || last.excessCausedBy(uploaded) > last.freeBytes());
-        Excess excess = last.excess().get(owner.id());
-        if (excess != null && (isHeldToQuotas || excess.bytes() > last.freeBytes())) {
+        if (shortage.refuses(owner, client, uploaded)) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and with earlier versions, trash and unfinished "
                     + "uploads, this space takes more than its quota; delete some of these for good, or ask an "
                     + "administrator for more space");
         }
         if (bytes > 0) {
-            uploaded.bytes().add(client.isStranger() ? STRANGER_FACTOR * bytes : bytes);
-            uploaded.byOwner().merge(owner.id(), bytes, Long::sum);
+            uploaded.byOwner().merge(owner.id(), client.isStranger() ? STRANGER_FACTOR * bytes : bytes, Long::sum);
         }
     }
 
     /** Checks a move from another space, whose size is not known yet. Throws QUOTA_EXCEEDED. */
     void admitMove(Owner space, Owner client) {
         admit(space, client, 0);
-        if (uploadedBy(client, space).bytes().sum() > shortage.freeBytes()) {
+        if (uploadedBy(client, space).bytes() > shortage.freeBytes()) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and you have lately uploaded more than is free; "
                     + "upload the files to the other space instead, or ask an administrator for more space");
         }
