@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -65,17 +66,28 @@ public final class OverQuotaJob implements Job {
                     || (client.isStranger() ? uploaded.bytes() : excessCausedBy(uploaded)) > freeBytes);
         }
 
-        /** A space counts only with what the client has uploaded there, because others may have caused the rest. */
+        /**
+         * A space counts only with what the client has uploaded there, because others may have caused the rest. A move
+         * may have brought any of its uploads there.
+         */
         private long excessCausedBy(Uploads client) {
             Map<Excess, Long> uploaded = new HashMap<>();
             client.byOwner().forEach((owner, bytes) -> Optional.ofNullable(excess.get(owner))
                     .ifPresent(space -> uploaded.merge(space, bytes, Long::sum)));
-            return uploaded.entrySet().stream().mapToLong(one -> Math.min(one.getKey().bytes(), one.getValue())).sum();
+            client.moveTargets().stream().filter(excess::containsKey).map(excess::get)
+                    .forEach(space -> uploaded.put(space, space.bytes()));
+            return Math.min(client.bytes(), uploaded.entrySet().stream()
+                    .mapToLong(one -> Math.min(one.getKey().bytes(), one.getValue())).sum());
         }
     }
 
-    /** The bytes that a client has uploaded lately, by the id of the owner that got them. */
-    private record Uploads(Map<String, Long> byOwner) {
+    /**
+     * What a client has done lately.
+     *
+     * @param byOwner     the bytes that it has uploaded, by the id of the owner that got them
+     * @param moveTargets the owner ids of the spaces to which it has moved files
+     */
+    private record Uploads(Map<String, Long> byOwner, Set<String> moveTargets) {
         long bytes() {
             return byOwner.values().stream().mapToLong(Long::longValue).sum();
         }
@@ -88,7 +100,7 @@ public final class OverQuotaJob implements Job {
     /** By the owner id of an account; for strangers, by that of the space. */
     private final LoadingCache<String, Uploads> uploads = Caffeine.newBuilder()
             .expireAfterWrite(UPLOADS_COUNT_FOR).maximumSize(MAX_CLIENTS).executor(Runnable::run)
-            .build(client -> new Uploads(new ConcurrentHashMap<>()));
+            .build(client -> new Uploads(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet()));
     private volatile Shortage shortage = Shortage.NONE;
 
     public OverQuotaJob(Database directory, BooleanSupplier isDirectoryUp, Supplier<Capacity> capacity) {
@@ -147,10 +159,12 @@ public final class OverQuotaJob implements Job {
     /** Checks a move from another space, whose size is not known yet. Throws QUOTA_EXCEEDED. */
     void admitMove(Owner space, Owner client) {
         admit(space, client, 0);
-        if (uploadedBy(client, space).bytes() > shortage.freeBytes()) {
+        Uploads uploaded = uploadedBy(client, space);
+        if (uploaded.bytes() > shortage.freeBytes()) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and you have lately uploaded more than is free; "
                     + "upload the files to the other space instead, or ask an administrator for more space");
         }
+        uploaded.moveTargets().add(space.id());
     }
 
     private Uploads uploadedBy(Owner client, Owner space) {

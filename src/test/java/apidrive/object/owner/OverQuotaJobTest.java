@@ -89,6 +89,18 @@ class OverQuotaJobTest extends RowsOnly {
     }
 
     @Test
+    void uploads_also_count_in_the_spaces_to_which_their_client_has_moved_files() {
+        put(ada, "ada/a", 90 * MB, 50 * MB);
+        put(bob, "bob/a", 90 * MB, 50 * MB);
+        upload("ada", 90 * MB).close();
+        limits.admitTransfer(Owner.ofSpace("bob"), Owner.OPERATOR);
+
+        leaveFree(79 * MB);
+
+        assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+    }
+
+    @Test
     void the_uploads_of_strangers_count_only_in_their_space() {
         Owner stranger = Owner.ofAddress("192.0.2.1/32", false);
         Consumer<String> drop = space ->
