@@ -40,6 +40,7 @@ import apidrive.directory.secret.Secret;
 import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Streams;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,7 +104,7 @@ class TeamworkIT {
                 do {
                     step++;
                     pick(actions).run();
-                    remember();
+                    remember(network);
                     LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
                 } while (step % AUDIT_EVERY != 0);
                 audit();
@@ -284,9 +285,11 @@ class TeamworkIT {
         links.removeIf(link -> !check(client(link).get(link + "?info"), link, share(link).isPresent()));
     }
 
-    private void remember() {
+    private void remember(TestNetwork network) {
         if (step % MOMENT_EVERY == 0) {
-            past.put(Instant.now(), new TreeMap<>(model.entries));
+            Instant moment = Comparators.max(network.node(0).now(), network.node(1).now());
+            await().until(() -> network.node(0).now().isAfter(moment) && network.node(1).now().isAfter(moment));
+            past.put(moment, new TreeMap<>(model.entries));
         }
         if (past.size() > MOMENTS) {
             past.pollFirstEntry();
