@@ -18,6 +18,9 @@ public final class Heirs {
     /** An account that has only widened a share does not answer for its recipient, so that row replaces no other. */
     private static final String COVERS =
             "(same.saved -> 'IsWidened' IS NULL OR origin.saved -> 'IsWidened' IS NOT NULL)";
+    /** Whether a thing is or was in the space of the lost role; a parameter of NULL stands for all spaces. */
+    private static final String IS_IN_SPACE =
+            "COALESCE(?::integer, origin.space) IN (origin.space, origin.first_space)";
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
                                           credential_kind, credential_name, created_at, saved, first_space)
@@ -36,13 +39,14 @@ public final class Heirs {
                    AS heir (account, credential, administers),
                    LATERAL (SELECT CASE WHEN kind = 'role' AND administers THEN 'member' ELSE kind END)
                    AS inherited (new_kind)
-             WHERE me.account = ? AND NOT needs_review AND heir.account <> target AND %s AND NOT %s AND NOT EXISTS (
+             WHERE me.account = ? AND NOT needs_review AND heir.account <> target
+               AND %s AND %s AND NOT %s AND NOT EXISTS (
                    SELECT FROM directory.origin AS same
                     WHERE (same.kind, same.target, same.space, same.account)
                           = (new_kind, origin.target, origin.space, heir.account)
                       AND (origin.first_space IS NULL OR same.first_space = origin.first_space) AND %s)
              ORDER BY new_kind, target, space, heir.account, first_space, saved -> 'IsWidened' NULLS FIRST"""
-            .formatted(Suspension.OUTLIVES, Origins.MANAGES, COVERS);
+            .formatted(IS_IN_SPACE, Suspension.OUTLIVES, Origins.MANAGES, COVERS);
     /**
      * A running reset of an heir sees no origin that it is just inheriting. This lock makes it wait, or waits for it.
      * It comes after the slow statements, because the heirs can set nothing up until the commit.
@@ -53,12 +57,13 @@ public final class Heirs {
              ORDER BY account FOR NO KEY UPDATE""";
     /** No quota may refuse a removal. So a thing with 40 origins and heirs is suspended instead. */
     private static final String MARK_CROWDED = Suspension.MARK.formatted("""
-            origin.space = COALESCE(?::integer, origin.space) AND %s AND NOT %s AND 40 <= (
+            %s AND %s AND NOT %s AND 40 <= (
                 SELECT count(*) FROM (
                     SELECT FROM directory.origin AS other
-                     WHERE other.space = origin.space AND other.target IN (origin.target, me.account) AND %s
+                     WHERE other.space IN (origin.space, origin.first_space)
+                       AND other.target IN (origin.target, me.account) AND %s
                      LIMIT 40) AS first) + ?"""
-            .formatted(Suspension.OUTLIVES, Origins.MANAGES, WideningSql.IS_COUNTED));
+            .formatted(IS_IN_SPACE, Suspension.OUTLIVES, Origins.MANAGES, WideningSql.IS_COUNTED));
     private static final String COUNT_SPONSORS = """
             SELECT count(*) FROM directory.account
              WHERE name IN (SELECT unnest(sponsors) FROM directory.account WHERE account = ?)""";
@@ -101,7 +106,7 @@ public final class Heirs {
         Suspension.suspend(connection, MARK_CROWDED, account, space.orElse(null),
                 Sql.first(connection, COUNT_SPONSORS, row -> row.getLong(1), account).orElseThrow());
         if (Sql.run(connection, INHERIT, actorsAccount.orElse(null), actor.credential().orElse(null),
-                actor.isAdministrator(), space.orElse(null), account) > 0) {
+                actor.isAdministrator(), space.orElse(null), account, space.orElse(null)) > 0) {
             Sql.run(connection, LOCK_HEIRS, account);
         }
     }

@@ -378,17 +378,27 @@ class GroupsTest {
     @Test
     void the_link_of_a_member_with_40_sponsors_is_suspended_instead_of_getting_their_origins() {
         String link = createLink(editor.browser(), team + "/plan");
-        String[] sponsors = IntStream.range(0, 40).mapToObj(number -> "sponsor" + number).toArray(String[]::new);
-        for (String sponsor : sponsors) {
-            admin.ok("POST", "/api/admin/accounts", "Name", sponsor);
-        }
-        node.directory().update("UPDATE directory.account SET sponsors = ? WHERE name = ?", sponsors, editor.name());
+        setSponsors(editor, 40);
 
         manager.browser().delete(member(editor)).is(204);
 
         stranger.get(link).is(404);
         manager.browser().ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
         stranger.get(link).is(200);
+    }
+
+    @Test
+    void leaving_one_group_adds_no_origins_in_another() {
+        String origins = "SELECT count(*) FROM directory.origin WHERE kind = 'share'";
+        createLink(editor.browser(), team + "/plan");
+        manager.browser().delete(member(editor)).is(204);
+        setSponsors(editor, 3);
+        createGroup(admin, "empty", editor.name() + ":editor");
+        long before = node.directory().number(origins);
+
+        admin.delete(member(editor).replace(team, "empty")).is(204);
+
+        assertThat(node.directory().number(origins)).isEqualTo(before);
     }
 
     @Test
@@ -751,5 +761,13 @@ class GroupsTest {
         String token = tokenOf(admin.ok("POST", "/api/admin/accounts/" + person.name() + "/password-link"));
         return stranger.session(
                 stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", PASSWORD));
+    }
+
+    private static void setSponsors(SyncApp person, int count) {
+        String[] names = IntStream.range(0, count).mapToObj(one -> person.name() + "-" + one).toArray(String[]::new);
+        for (String sponsor : names) {
+            admin.ok("POST", "/api/admin/accounts", "Name", sponsor);
+        }
+        node.directory().update("UPDATE directory.account SET sponsors = ? WHERE name = ?", names, person.name());
     }
 }
