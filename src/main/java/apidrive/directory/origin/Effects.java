@@ -32,23 +32,31 @@ import com.google.common.collect.Multimaps;
 record Effects(Multimap<OriginKind, String> statements) {
     /** The copies that a suspended policy falls back to, and that a space without a setting counts as. */
     private static final int COPIES = StoragePolicy.DEFAULT.layout().pieces();
+    /** Looks up the share of each origin by its key, whatever the statistics say. */
+    private static final String SHARES = """
+            SELECT share.*, saved FROM directory.origin, LATERAL (
+                   SELECT id, space, entry, subject FROM directory.share WHERE %s OFFSET 0) AS share
+             WHERE number = ANY (?) OFFSET 0""".formatted(Origins.IS_OF_SHARE);
 
     static final Effects SUSPEND = new Effects(Map.of(
             // A share that has moved between spaces has several origins. The first suspension saves the rights in all.
             SHARE, """
-            WITH suspended AS (
-                UPDATE directory.origin SET saved = saved || jsonb_build_object('Rights', array_remove(ARRAY[
-                           CASE WHEN may_see THEN 'see' END, CASE WHEN may_read THEN 'read' END,
-                           CASE WHEN may_add THEN 'add' END, CASE WHEN may_change THEN 'change' END,
-                           CASE WHEN may_delete THEN 'delete' END], NULL))
-                  FROM directory.share JOIN directory.right USING (space, entry, subject)
-                 WHERE (share.space, share.id) = (origin.space, origin.share)
-                   AND (may_see OR may_read OR may_add OR may_change OR may_delete)
-                   AND (share.space, share.id) IN (SELECT space, share FROM directory.origin WHERE number = ANY (?))
-                RETURNING share.space, entry, subject)
+            WITH marked AS MATERIALIZED (
+                SELECT DISTINCT id, space, entry, subject, (
+                       SELECT array_remove(ARRAY[
+                                  CASE WHEN may_see THEN 'see' END, CASE WHEN may_read THEN 'read' END,
+                                  CASE WHEN may_add THEN 'add' END, CASE WHEN may_change THEN 'change' END,
+                                  CASE WHEN may_delete THEN 'delete' END], NULL)
+                         FROM directory.right
+                        WHERE (space, entry, subject) = (share.space, share.entry, share.subject)) AS rights
+                  FROM (%s) AS share),
+            saved AS (
+                UPDATE directory.origin SET saved = saved || jsonb_build_object('Rights', rights) FROM marked AS share
+                 WHERE %s AND rights <> '{}')
             UPDATE directory.right
                SET may_see = false, may_read = false, may_add = false, may_change = false, may_delete = false
-             WHERE (space, entry, subject) IN (SELECT * FROM suspended)""",
+             WHERE (space, entry, subject) IN (SELECT space, entry, subject FROM marked WHERE rights <> '{}')"""
+                    .formatted(SHARES, Origins.IS_OF_SHARE),
             // Chunks whose release is scheduled, but not done, serve the reads again.
             STORE, """
             WITH suspended AS (
@@ -118,11 +126,10 @@ record Effects(Multimap<OriginKind, String> statements) {
                SET may_see = saved -> 'Rights' @> '"see"', may_read = saved -> 'Rights' @> '"read"',
                    may_add = saved -> 'Rights' @> '"add"', may_change = saved -> 'Rights' @> '"change"',
                    may_delete = saved -> 'Rights' @> '"delete"'
-              FROM directory.origin JOIN directory.share ON (share.space, share.id) = (origin.space, origin.share)
+              FROM (%s) AS share
              WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
-               AND number = ANY (?)
-               AND NOT EXISTS (SELECT FROM directory.origin AS other
-                                WHERE (other.space, other.share) = (share.space, share.id) AND needs_review)""",
+               AND NOT (SELECT bool_or(needs_review) FROM directory.origin WHERE %s)"""
+                    .formatted(SHARES, Origins.IS_OF_SHARE),
             STORE, """
             UPDATE directory.store
                SET is_suspended = EXISTS (SELECT FROM directory.origin WHERE store = store.store AND needs_review)
@@ -166,9 +173,7 @@ record Effects(Multimap<OriginKind, String> statements) {
     static final Effects REMOVE = new Effects(Map.of(
             SHARE, """
             DELETE FROM directory.right WHERE (space, entry, subject) IN (
-                SELECT share.space, entry, subject
-                  FROM directory.origin JOIN directory.share ON (share.space, share.id) = (origin.space, origin.share)
-                 WHERE number = ANY (?))""",
+                SELECT space, entry, subject FROM (%s) AS share)""".formatted(SHARES),
             STORE, """
             UPDATE directory.store SET is_draining = true
              WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",

@@ -28,6 +28,13 @@ public final class Origins {
                                   AND origin.kind = 'share' AND origin.account = me.account)))))
             """;
 
+    /**
+     * The condition that a row of {@code origin} belongs to a row of {@code share}. It gives the planner no way to join
+     * by the space alone. That looks free while the statistics know no share there, and can take cubic time.
+     */
+    public static final String IS_OF_SHARE =
+            "origin.target = share.id AND origin.space IS NOT DISTINCT FROM share.space";
+
     private static final String ACCOUNT = """
             SELECT account FROM directory.account
              WHERE account = COALESCE(?::uuid, (SELECT creator FROM directory.session WHERE id = ?::uuid),

@@ -124,9 +124,10 @@ public final class Shares {
     /** What a bucket's policy or ACL gives to an account that has changed them. */
     private static final String DELETE_GRANTS_TO_SELF = """
             DELETE FROM directory.bucket_grant AS own USING directory.origin JOIN directory.share
-                ON (share.space, share.id) = (origin.space, origin.share) AND share.subject = 'bucket'
+                ON %s AND share.subject = 'bucket'
              WHERE origin.account = ? AND (own.space, own.bucket) = (share.space, share.entry)
-               AND own.subject = 'account ' || origin.account AND\s""" + IN_LOST_GROUP.formatted("origin.account");
+               AND own.subject = 'account ' || origin.account AND %s"""
+            .formatted(Origins.IS_OF_SHARE, IN_LOST_GROUP.formatted("origin.account"));
     private static final String PASS_TO_GROUPS = """
             UPDATE directory.share SET creator = (SELECT account FROM directory.space WHERE space = share.space)
              WHERE creator = ? AND\s""" + IN_LOST_GROUP.formatted("creator");
