@@ -1,9 +1,12 @@
 package apidrive.app.jetty;
 
+import static apidrive.common.net.HeaderMemory.MAX_ITEMS;
+
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 import apidrive.common.net.ClientNetwork;
 import apidrive.common.net.HeaderMemory;
@@ -30,8 +33,10 @@ import org.eclipse.jetty.util.Callback;
  * shows the fields as they arrive; {@code WorstTreeIT} fails if a new release no longer reports them.
  */
 final class CountedConnection extends HttpConnection implements ConnectionMemory.Connection {
-    /** Fields, cookies, trailer fields and query parameters together; as maxHeaderCount in ops/tomcat/server.xml. */
-    private static final int MAX_ITEMS = 1_100;
+    /** Jetty parses the host again for each field whose name it knows. Browsers send about 15. */
+    private static final int MAX_KNOWN_FIELDS = 64;
+    /** The start of a host or URL with an IPv6 zone, which clients do not send (RFC 6874 §4). */
+    private static final Pattern WITH_ZONE = Pattern.compile("([^/]+//)?[^/]*%");
     /** A connection with unread input keeps a buffer outside the heap. All of them get half as much as the heap. */
     private static final int BUFFER_DIVISOR = 4;
     /** Headers are decrypted outside all queues, and 30 KB in records of one byte take a quarter of a second. */
@@ -143,12 +148,16 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     @Override
     protected RequestHandler newRequestHandler() {
         return new RequestHandler() {
+            private int knownFields;
+
             @Override
             public void startRequest(String method, String uri, HttpVersion version) {
                 if (hasWriteFailed || !getEndPoint().isOpen()) {  // Jetty would run all requests in its buffer
                     throw new HttpException.RuntimeException(HttpStatus.BAD_REQUEST_400, "the connection has ended");
                 }
                 setItems(HeaderMemory.itemsOfUrl(uri));
+                refuseZone(uri);
+                knownFields = 0;
                 super.startRequest(method, uri, version);
             }
 
@@ -157,6 +166,13 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                 setItems(items + HeaderMemory.itemsOfField(field.getName(), field.getValue()));
                 if (field.getHeader() == HttpHeader.TRANSFER_ENCODING) {  // no event shows an incomplete trailer
                     trailerBytes = 2 * getHttpConfiguration().getRequestHeaderSize();
+                }
+                if (field.getHeader() == HttpHeader.HOST) {
+                    refuseZone(field.getValue());
+                }
+                if (field.getHeader() != null && ++knownFields > MAX_KNOWN_FIELDS) {
+                    throw new HttpException.RuntimeException(HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431,
+                            "a request has at most " + MAX_KNOWN_FIELDS + " standard header fields");
                 }
                 super.parsedHeader(field);
             }
@@ -177,6 +193,13 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                 super.parsedTrailer(field);
             }
         };
+    }
+
+    /** Each time that Java parses a zone, it lists all network interfaces. */
+    private static void refuseZone(String hostOrUrl) {
+        if (hostOrUrl != null && WITH_ZONE.matcher(hostOrUrl).lookingAt()) {
+            throw new HttpException.RuntimeException(HttpStatus.BAD_REQUEST_400, "a host must not have an IPv6 zone");
+        }
     }
 
     private void setItems(int count) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
+import apidrive.common.net.HeaderMemory;
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
@@ -38,7 +39,6 @@ public final class JettyServer {
     private static final int ACCEPT_QUEUE = 1024;  // if it is full, new connections are delayed by a second
     private static final int INPUT_BYTES = 72 * 1024;  // a request with a chunk fits into one read
     private static final int OUTPUT_BYTES = 96 * 1024;  // a response with a chunk fits into one write
-    private static final int REQUEST_HEADER_BYTES = 32 * 1024;  // a long path and all metadata, percent-encoded
     private static final int RESPONSE_HEADER_BYTES = 40 * 1024;  // an answer can repeat what a request sent
     private static final int BUFFER_STEP_BYTES = 4096;
     /**
@@ -75,7 +75,7 @@ public final class JettyServer {
         http.setHeaderCacheSize(0);  // the cache takes 100 KB for each connection
         http.setIdleTimeout(REQUEST_IDLE_MILLIS);
         http.setOutputBufferSize(OUTPUT_BYTES);
-        http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
+        http.setRequestHeaderSize(HeaderMemory.MAX_CHARACTERS);
         http.setMaxResponseHeaderSize(RESPONSE_HEADER_BYTES);
         http.setUriCompliance(ANY_FILE_NAME);
         if (tls.isPresent()) {  // any Host is allowed: health checks use an address that no certificate names

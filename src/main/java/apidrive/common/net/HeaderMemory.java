@@ -4,6 +4,10 @@ package apidrive.common.net;
 public final class HeaderMemory {
     /** The objects of a connection, without its header. */
     public static final int CONNECTION_BYTES = 16 * 1024;
+    /** The size of a request's header: enough for a long path and all metadata, percent-encoded. */
+    public static final int MAX_CHARACTERS = 32 * 1024;
+    /** Fields, cookies, trailer fields and query parameters together; as maxHeaderCount in ops/tomcat/server.xml. */
+    public static final int MAX_ITEMS = 1_100;
 
     private static final int ITEM_BYTES = 160;  // the objects of one item
     private static final int COPIES = 6;  // of the text: in the parser's buffers, and in each form of the URL
@@ -21,7 +25,7 @@ public final class HeaderMemory {
         return count('&', url);
     }
 
-    /** Counts a field, or its cookies. Tomcat parses them for each request. */
+    /** Counts a field, or its cookies. A valve or filter of the container may parse them. */
     public static int itemsOfField(String name, String value) {
         return 1 + (name.equalsIgnoreCase("Cookie") ? count(';', value) : 0);
     }

@@ -29,6 +29,7 @@ final class Container {
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
     private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
     private static final int JETTY_ABORT = -1;
+    private static final int MAX_MEASURED_FIELDS = 64;
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
 
     /** The members of Tomcat's classes that this class uses, below {@code org.apache}, by what fails without them. */
@@ -41,6 +42,8 @@ final class Container {
                     coyote.Response#hook coyote.http11.Http11Processor#socketWrapper
                     tomcat.util.net.SocketWrapperBase#setReadTimeout
                     tomcat.util.net.SocketWrapperBase#setWriteTimeout""",
+            "requests with many header fields can occupy the processors", """
+                    coyote.Response#getRequest coyote.Request#getMimeHeaders tomcat.util.http.MimeHeaders#size""",
             "HTTP/2 uploads of unknown length fail", """
                     coyote.Response#hook coyote.http2.StreamProcessor#stream coyote.http2.Stream#isActive""",
             "uploads by older versions of boto3 hang", """
@@ -63,8 +66,14 @@ final class Container {
         }
     }
 
-    /** Estimates the heap that the container needs for a request and its connection. */
-    static long heapBytes(HttpServletRequest request) {
+    /**
+     * Estimates the heap that the container needs for a request and its connection. A header with many fields counts
+     * as the largest one, because the Servlet API lists them in quadratic time, and this runs before any queue.
+     */
+    static long heapBytes(HttpServletRequest request, HttpServletResponse response) {
+        if (countFields(request, response) > MAX_MEASURED_FIELDS) {
+            return HeaderMemory.bytes(HeaderMemory.MAX_CHARACTERS, HeaderMemory.MAX_ITEMS);
+        }
         String query = Objects.requireNonNullElse(request.getQueryString(), "");
         long bytes = HeaderMemory.bytes(request.getRequestURI().length() + query.length(),
                 HeaderMemory.itemsOfUrl(query));
@@ -74,6 +83,18 @@ final class Container {
             }
         }
         return Math.max(HeaderMemory.CONNECTION_BYTES, bytes);
+    }
+
+    /** In Tomcat, even the list of names takes quadratic time. Elsewhere, fields of the same name count once. */
+    private static int countFields(HttpServletRequest request, HttpServletResponse response) {
+        if (isTomcat(response)) {
+            try {
+                return (Integer) call(call(call(coyoteResponse(response), "getRequest"), "getMimeHeaders"), "size");
+            } catch (ReflectiveOperationException e) {
+                LOG.debug("Tomcat does not show the number of header fields", e);
+            }
+        }
+        return Collections.list(request.getHeaderNames()).size();
     }
 
     /** Returns one sentence for each function that does not work with these classes of Tomcat. */
@@ -196,8 +217,11 @@ final class Container {
     }
 
     private static Object coyoteResponse(ServletResponse response) throws ReflectiveOperationException {
-        Object catalina = field(unwrap(response), "response");
-        return catalina.getClass().getMethod("getCoyoteResponse").invoke(catalina);
+        return call(field(unwrap(response), "response"), "getCoyoteResponse");
+    }
+
+    private static Object call(Object owner, String method) throws ReflectiveOperationException {
+        return owner.getClass().getMethod(method).invoke(owner);
     }
 
     private static Object field(Object owner, String name) throws ReflectiveOperationException {

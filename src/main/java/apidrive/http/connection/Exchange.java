@@ -88,7 +88,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.request = new BlockingRequest(request, in);
         this.response = new BlockingResponse(this, response, out);
         this.end = new AnswerEnd(this.request, this.response, in, out);
-        this.memory = new ExchangeMemory(Container.heapBytes(request), in, out, shared.growth());
+        this.memory = new ExchangeMemory(Container.heapBytes(request, response), in, out, shared.growth());
     }
 
     /** Registers with the container, which reports the first event after the filter has returned. */

@@ -317,6 +317,16 @@ class WorstTreeIT {
     }
 
     @Test
+    void a_host_is_parsed_only_a_few_times_and_names_no_network_interface() throws IOException {
+        String start = "GET /health/live HTTP/1.1\r\nConnection: close\r\nHost: ";
+
+        assertThat(Raw.exchange(url.getPort(), start + "localhost\r\n" + "Via: a\r\n".repeat(100) + "\r\n"))
+                .startsWith("HTTP/1.1 431");
+        assertThat(Raw.exchange(url.getPort(), start + "[::1%lo]:80\r\n\r\n")).contains("IPv6 zone");
+        assertThat(Raw.exchange(url.getPort(), "GET http://[::1%lo]:80/ HTTP/1.0\r\n\r\n")).contains("IPv6 zone");
+    }
+
+    @Test
     void the_error_page_of_jetty_ignores_what_the_client_accepts() throws IOException {
         assertThat(Raw.exchange(url.getPort(), "GET /WEB-INF/x HTTP/1.1\r\nHost: localhost\r\n"
                 + "Accept: application/json\r\nAccept-Charset: " + "a,".repeat(15_000) + "\r\n\r\n"))
