@@ -95,7 +95,7 @@ public final class Exposures {
     private Exposures() {
     }
 
-    /** Records that an account signs in through a locked provider. Does nothing if that has its first server. */
+    /** Records that an account signs in through a locked provider. Does nothing if an operator named its server. */
     public static void recordSignIn(Connection connection, UUID account, UUID provider) throws SQLException {
         Sql.run(connection, RECORD_SIGN_IN, account, provider);
     }

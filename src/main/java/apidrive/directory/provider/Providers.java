@@ -38,7 +38,7 @@ public final class Providers {
                SET server_sponsors = ARRAY(SELECT unnest(sponsor.sponsors || sponsor.name)
                                              FROM directory.account AS sponsor WHERE account = ?::uuid),
                    server_since = now()
-             WHERE id = ?""";
+             WHERE kind = ?""";
     private static final String DELETE = "DELETE FROM directory.provider WHERE kind = ?";
 
     private final Database database;
@@ -79,14 +79,17 @@ public final class Providers {
             if (old.isPresent() && !old.get().groups().required().equals(groups.required())) {
                 old.get().requireOtherWaysOpen(connection, "another required group");
             }
-            if (old.isPresent() && !old.get().server().equals(provider.server())) {
+            boolean isNewServer = old.isEmpty() || !old.get().server().equals(provider.server());
+            if (isNewServer && old.isPresent()) {
                 Exposures.endOfServer(connection, old.get().id(), actor);
-                Sql.run(connection, SET_SERVER_SPONSORS, sponsor.orElse(null), old.get().id());
             }
             Sql.run(connection, SAVE, provider.kind().text(), provider.name(), provider.issuer(),
                     json(provider.settings()), provider.secret().map(masterKey::encrypt).orElse(null),
                     groups.required().orElse(null), groups.administrators().orElse(null), groups.createsGroups(),
                     groups.prefix(), provider.server());
+            if (isNewServer) {
+                Sql.run(connection, SET_SERVER_SPONSORS, sponsor.orElse(null), provider.kind().text());
+            }
             ProviderRow.lock(connection, provider.kind(), actor).recordChange(connection, actor, "set-provider",
                     provider.issuer() + " " + json(groups.addTo(new Document())) + " " + json(provider.settings()));
         });

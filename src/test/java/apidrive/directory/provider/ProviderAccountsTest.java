@@ -399,6 +399,21 @@ class ProviderAccountsTest {
         assertThat(works(token)).isEqualTo(decision.equals("keep"));
     }
 
+    @ParameterizedTest
+    @EnumSource(ProviderKind.class)
+    void a_reset_ends_the_access_through_the_first_server_of_a_new_provider(ProviderKind kind) {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        Provider evil = withServer(kind, "evil");
+        providers.delete(OIDC, victim);
+        providers.save(evil, victim);
+        String stolen = token(signIn(evil, "wanda"));
+        providers.save(withServer(kind, "good"), victim);
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(works(stolen)).isFalse();
+    }
+
     @Test
     void a_reset_ends_the_access_to_its_issuer_through_a_link() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
@@ -576,10 +591,10 @@ class ProviderAccountsTest {
     void a_token_from_a_demoted_administrator_never_administers_again() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         String earlier = token(signIn(PROVIDER, "boss", "admins"));
-        providers.save(withServer(LDAP, "evil"), victim);
+        providers.save(withServer(LDAP, "good"), root);
         links.add(LDAP, person("thief", "thief"));
         links.link(LDAP, "thief", Optional.of("boss"), victim);
-        String stolen = token(signIn(withServer(LDAP, "evil"), "thief"));
+        String stolen = token(signIn(withServer(LDAP, "good"), "thief"));
         providers.delete(LDAP, victim);
         accounts.update("boss", new Accounts.Update(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
