@@ -8,9 +8,4 @@
     <!-- This cache would keep the last 1,024 paths that clients have sent: up to 64 MB. -->
     <Set name="filterChainsCached">false</Set>
   </Get>
-  <!-- The node uses no sessions of the container. Jetty would parse all cookies to find one, and keep a copy of the
-       whole field for each invalid character: 1 GB for one request. -->
-  <Get name="sessionHandler">
-    <Set name="usingCookies">false</Set>
-  </Get>
 </Configure>

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -77,6 +78,9 @@ public final class NodeListener implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
         ServletContext context = event.getServletContext();
+        // The node uses no sessions of the container. To find one, Jetty would copy the Cookie field for each invalid
+        // character, and Tomcat would keep a buffer for each place in that field. Either can fill the heap.
+        context.setSessionTrackingModes(Set.of());
         boolean isFailFast = Boolean.parseBoolean(context.getInitParameter(FAIL_FAST));
         startThread = new Thread(() -> start(isFailFast), "apidrive-start");
         startThread.start();

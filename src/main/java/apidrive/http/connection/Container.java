@@ -24,7 +24,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The operations on an asynchronous request that the Servlet API lacks, for Jetty and Tomcat. */
+/** The operations that the Servlet API lacks, for Jetty and Tomcat. */
 final class Container {
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
     private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
@@ -44,6 +44,7 @@ final class Container {
                     tomcat.util.net.SocketWrapperBase#setWriteTimeout""",
             "requests with many header fields can occupy the processors", """
                     coyote.Response#getRequest coyote.Request#getMimeHeaders tomcat.util.http.MimeHeaders#size""",
+            "clients can fill the log", "catalina.WebResourceRoot#setCachingAllowed",
             "HTTP/2 uploads of unknown length fail", """
                     coyote.Response#hook coyote.http2.StreamProcessor#stream coyote.http2.Stream#isActive""",
             "uploads by older versions of boto3 hang", """
@@ -55,14 +56,25 @@ final class Container {
     private Container() {
     }
 
-    /** In Tomcat, logs one warning if it lacks a field or method that this class uses. */
-    static void check(ServletContext context) {
+    /** In Tomcat, disables the cache of files, and logs one warning if a field or method for this class is missing. */
+    static void prepare(ServletContext context) {
         if (context.getClass().getName().startsWith("org.apache.catalina.")) {
+            disableFileCache(context);
             List<String> faults = faults(context.getClass().getClassLoader());
             if (!faults.isEmpty()) {
                 LOG.warn("{} is not fully supported; use Tomcat 10.1 or Jetty. {}", context.getServerInfo(),
                         String.join(" ", faults));
             }
+        }
+    }
+
+    /** Tomcat also caches that a file is missing. Once the cache is full, it logs each path, even that of a link. */
+    private static void disableFileCache(ServletContext context) {
+        Object files = context.getAttribute("org.apache.catalina.resources");
+        try {
+            files.getClass().getMethod("setCachingAllowed", boolean.class).invoke(files, false);
+        } catch (ReflectiveOperationException e) {
+            LOG.debug("Tomcat keeps its cache of files", e);
         }
     }
 

@@ -60,7 +60,7 @@ public final class SlowClientFilter implements Filter {
 
     @Override
     public void init(FilterConfig config) {
-        Container.check(config.getServletContext());
+        Container.prepare(config.getServletContext());
         long millis = FairQueue.CHECK_INTERVAL.toMillis();
         timer.scheduleWithFixedDelay(this::enforceLimits, millis, millis, TimeUnit.MILLISECONDS);
     }
