@@ -41,6 +41,8 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private static final int BUFFER_DIVISOR = 4;
     /** Headers are decrypted outside all queues, and 30 KB in records of one byte take a quarter of a second. */
     private static final int MAX_RECORDS_PER_HEADER = 256;
+    /** So is what lies between the data of two chunks, which may have an extension of that size (RFC 9112 §7.1.1). */
+    private static final int MAX_RECORDS_BETWEEN_CHUNKS = 16;
 
     private final ConnectionMemory memory;
     private final String address;
@@ -48,7 +50,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private final EndPoint socket;
     /** Never shrinks, because the parser keeps its buffers for the next request. */
     private final AtomicLong countedBytes = new AtomicLong();
-    private final AtomicInteger headerRecords = new AtomicInteger();
+    private final AtomicInteger framingRecords = new AtomicInteger();
     private volatile int items;
     private volatile int trailerBytes;
     private volatile int bufferBytes;
@@ -73,9 +75,12 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
         memory.grow(this, bytes);
     }
 
-    /** Counts a TLS record with data; returns false if the current header has had too many. */
+    /** Counts a TLS record with data; returns false if too many in a row have had no byte of a body. */
     boolean admitTlsRecord() {
-        return !getParser().inHeaderState() || headerRecords.incrementAndGet() <= MAX_RECORDS_PER_HEADER;
+        if (getParser().inHeaderState()) {
+            return framingRecords.incrementAndGet() <= MAX_RECORDS_PER_HEADER;
+        }
+        return !getParser().isChunking() || framingRecords.incrementAndGet() <= MAX_RECORDS_BETWEEN_CHUNKS;
     }
 
     @Override
@@ -179,12 +184,18 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
             @Override
             public boolean headerComplete() {
-                headerRecords.set(0);
+                framingRecords.set(0);
                 if (getParser().hasContent() || !isRequestBufferEmpty()) {  // a body, or the next request
                     bufferBytes = getInputBufferSize() / BUFFER_DIVISOR;
                 }
                 countBytes();
                 return super.headerComplete();
+            }
+
+            @Override
+            public boolean content(ByteBuffer bytes) {
+                framingRecords.set(0);
+                return super.content(bytes);
             }
 
             @Override

@@ -122,7 +122,7 @@ final class TlsConnection extends SslConnection {
             }
             countHandshakeHeap((long) result.bytesConsumed() * HEAP_PER_HANDSHAKE_BYTE);
         } else if (result.bytesProduced() > 0 && !http().admitTlsRecord()) {
-            throw refuse("too many TLS records in one header");
+            throw refuse("too many TLS records in one header, or between two chunks");
         }
         return result;
     }

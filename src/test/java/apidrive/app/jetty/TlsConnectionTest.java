@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.commons.lang3.reflect.FieldUtils.readField;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.DataInputStream;
@@ -48,6 +49,7 @@ class TlsConnectionTest {
     private static final int MAX_CONNECTIONS = 3;
     private static final int CONNECTION_BYTES = 100_000;
     private static final int USUAL_HANDSHAKE_BYTES = 90_000;
+    private static final String CHUNKED = "PUT / HTTP/1.1\r\nHost: 127.0.0.1\r\nTransfer-Encoding: chunked\r\n\r\n";
     private static final byte[] START_OF_HELLO = {22, 3, 1, 2, 0, 1};
 
     private final FairQueue handshakes = new FairQueue(1, 8);
@@ -156,6 +158,20 @@ class TlsConnectionTest {
                 sendSingleBytes(socket, "GET / HTTP/1.0\r\nX: " + "x".repeat(1_000) + "\r\n\r\n");
                 new DataInputStream(socket.getInputStream()).readByte();
             });
+        }
+    }
+
+    @Test
+    void closes_a_connection_whose_chunk_extension_has_a_hundred_records() throws Exception {
+        try (SSLSocket socket = handshake("TLSv1.3")) {
+            sendSingleBytes(socket, CHUNKED + "1\r\nx\r\n".repeat(100) + "0\r\n\r\n");
+            assertThat(answer(socket)).as("without an extension").contains(" 404 ");
+        }
+        try (SSLSocket socket = handshake("TLSv1.3")) {
+            sendSingleBytes(socket, CHUNKED);
+            catchIOException(() -> sendSingleBytes(socket, "1;" + "x".repeat(100)));
+
+            await().until(() -> connector.getConnectedEndPoints().isEmpty());
         }
     }
 
