@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import apidrive.common.xml.XmlDeclaration;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -97,10 +98,12 @@ public final class Xml {
         if (bytes.length == 0) {
             return Optional.empty();
         }
+        if (!XmlDeclaration.isSupported(bytes)) {  // XML 1.1 also has characters that would make listings invalid
+            throw MALFORMED.because("the body is not XML 1.0 in UTF-8 or UTF-16");
+        }
         Document body = parse(bytes);
         String wanted = "{" + namespace + "}" + root;
-        // XML 1.1 allows characters that would make every later listing invalid.
-        if (!body.getXmlVersion().equals("1.0") || !name(body.getDocumentElement()).equals(wanted)) {
+        if (!name(body.getDocumentElement()).equals(wanted)) {
             throw MALFORMED.because("the body must be XML 1.0 with the root " + wanted);
         }
         if (body.getElementsByTagName("*").getLength() > MAX_ELEMENTS

@@ -59,9 +59,12 @@ public final class XmlElement {
         return new XmlElement(name);
     }
 
-    /** Reads a document in UTF-8 whose root has this name. A DTD is an error. */
+    /** Reads a document of XML 1.0 in UTF-8 whose root has this name. A DTD is an error. */
     public static XmlElement parse(byte[] document, String rootName) {
         try {
+            if (!XmlDeclaration.isSupported(document)) {
+                throw new XMLStreamException("the document is not XML 1.0");
+            }
             String xml = UTF_8.newDecoder().decode(ByteBuffer.wrap(document)).toString();
             XmlElement root = read(reader(xml.startsWith("\uFEFF") ? xml.substring(1) : xml));
             if (!root.name.equals(rootName)) {

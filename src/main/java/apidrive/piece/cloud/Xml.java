@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import apidrive.common.xml.XmlDeclaration;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
@@ -29,6 +30,9 @@ record Xml(Map<String, List<String>> textsByName) {
 
     /** Returns empty unless the body is XML whose root has this name. */
     static Optional<Xml> parse(byte[] body, String root) {
+        if (!XmlDeclaration.isSupported(body)) {
+            return Optional.empty();
+        }
         return body.length > CloudHttp.MAX_SHORT_ANSWER_BYTES ? readAlone(body, root) : read(body, root);
     }
 
