@@ -233,6 +233,7 @@ public final class Node implements AutoCloseable {
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
         jobs.start(network.membership().persister());
         replication.start(jobs);
+        owners.accessChecks().watch(access.authenticator()::forgetRevoked);
         owners.start(jobs);
         keys.start(jobs);
         admin.start();

@@ -43,12 +43,6 @@ public final class Audit {
             SELECT GREATEST(? - count(*), ? - count(*) FILTER (WHERE action = ?)) FROM directory.audit
              WHERE actor = ? AND at > now() - interval '1 day' AND outcome = ? AND starts_with(action, 'sign-') = ?
                AND (? OR EXISTS (SELECT FROM directory.account WHERE account = ?::uuid AND NOT is_administrator))""";
-    private static final String HAS_ACCESS = """
-            SELECT FROM (SELECT account, administers FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
-                          UNION ALL SELECT account, true FROM directory.session WHERE id = ?::uuid) AS sent
-              LEFT JOIN directory.account USING (account)
-             WHERE account IS NOT DISTINCT FROM ?::uuid AND is_disabled IS NOT TRUE
-               AND (NOT ? OR administers AND is_administrator IS NOT FALSE)""";
     private static final String RECENT_SIGN_IN = """
             SELECT FROM directory.audit WHERE actor = ? AND at > now() - interval '90 days'
                AND client = ?::cidr AND action IN ('sign-in', 'set-password') AND outcome = ? LIMIT 1""";
@@ -95,8 +89,7 @@ public final class Audit {
 
         /** Whether {@link #requireAccess} would pass; always true for an actor that has not signed in. */
         public boolean hasAccess(Connection connection) throws SQLException {
-            return session.isEmpty() && credential.isEmpty() || Sql.exists(connection, HAS_ACCESS,
-                    credential.orElse(null), session.orElse(null), account.orElse(null), isAdministrator);
+            return AccessCheck.passes(connection, new Identity(name, account, isAdministrator, session, credential));
         }
 
         /** Whether this is an operator whose token or session only one node knows. */

@@ -153,6 +153,11 @@ public final class Authenticator {
         return require(request);
     }
 
+    /** Keeps revoked credentials from working again in an outage of the directory. Call it every few seconds. */
+    public void forgetRevoked() {
+        recent.forgetRevoked(directory.database());
+    }
+
     /** Returns the client as a {@link Caller} for rights checks. {@code secret} identifies an anonymous uploader. */
     public Caller caller(HttpServletRequest request, Optional<String> secret) {
         return caller(request, find(request).map(identity -> admit(identity, request)), secret);

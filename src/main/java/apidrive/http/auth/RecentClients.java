@@ -1,8 +1,12 @@
 package apidrive.http.auth;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
+import apidrive.common.sql.Database;
+import apidrive.directory.account.AccessCheck;
 import apidrive.directory.account.Identity;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
@@ -15,12 +19,14 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  */
 final class RecentClients {
     private static final Duration FRESH = Duration.ofSeconds(5);
-    /** A credential that was revoked within this time before an outage, and not sent again, works in the outage. */
     private static final Duration BEFORE_OUTAGE = Duration.ofMinutes(5);
     private static final Duration MAX_AGE = Duration.ofHours(1);
     private static final long MAX_BYTES = 5 << 20;  // about 10,000 clients
 
     private record Accepted(Identity identity, long nanos) {
+        boolean isWithin(Duration age) {
+            return System.nanoTime() - nanos <= age.toNanos();
+        }
     }
 
     private final Cache<String, Accepted> clients = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
@@ -50,8 +56,18 @@ final class RecentClients {
         return within(outage.plus(BEFORE_OUTAGE), credential);
     }
 
+    /** Forgets the clients that have lost their access, which an outage would otherwise give back to them. */
+    void forgetRevoked(Database directory) {
+        List<Identity> recent = clients.asMap().values().stream().filter(accepted -> accepted.isWithin(BEFORE_OUTAGE))
+                .map(Accepted::identity).toList();
+        if (!recent.isEmpty()) {
+            Set<Identity> revoked = directory.inTransactionByIndex(open -> AccessCheck.failing(open, recent));
+            clients.asMap().values().removeIf(accepted -> revoked.contains(accepted.identity()));
+        }
+    }
+
     private Optional<Identity> within(Duration age, String credential) {
         return Optional.ofNullable(clients.getIfPresent(Secret.hash(credential)))
-                .filter(accepted -> System.nanoTime() - accepted.nanos() <= age.toNanos()).map(Accepted::identity);
+                .filter(accepted -> accepted.isWithin(age)).map(Accepted::identity);
     }
 }

@@ -58,8 +58,8 @@ public final class AccessCheckJob implements Job {
     }
 
     /**
-     * Runs {@code check} on another thread every five seconds. Cancels this thread's request if that denies access, or
-     * throws UPLOAD_LOCKED.
+     * Runs {@code check} on another thread every five seconds. If that denies access or throws UPLOAD_LOCKED, cancels
+     * the request of this thread, if it has one.
      */
     public Watch watch(Runnable check) {
         Watch watch = new Watch(check);

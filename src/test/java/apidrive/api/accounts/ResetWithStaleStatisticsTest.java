@@ -27,8 +27,8 @@ class ResetWithStaleStatisticsTest {
             WITH granted AS (
                 INSERT INTO directory.right
                        (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
-                SELECT space, entry, 'link ' || encode(sha256(int4send(number)), 'hex'), true, true, true, false, false,
-                       false
+                SELECT space, entry, 'link ' || encode(sha256(int4send(number)), 'hex'),
+                       true, true, true, false, false, false
                   FROM directory.share, generate_series(1, 2000) AS number RETURNING subject),
             shared AS (
                 INSERT INTO directory.share (space, entry, subject, id, creator, created_at, secret)

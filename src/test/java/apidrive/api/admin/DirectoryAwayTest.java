@@ -45,11 +45,18 @@ class DirectoryAwayTest {
         assertThat(revokedWriter.get("/api/drive/slots").status()).isEqualTo(200);
         earlierAdmin.delete("tokens/" + earlierAdmin.get("tokens").documents().stream()
                 .reduce((one, later) -> later).orElseThrow().text("Id").orElseThrow()).is(204);
-        revokedWriter.get("/api/drive/account").is(401);
+        double checks = accessChecks();
+        Awaitility.await().until(() -> accessChecks() >= checks + 2);  // the first may have begun earlier
         idleWriter = writer();
 
         directory.refuseConnections();
         Awaitility.await().until(() -> TestClient.of(node).get("/health/ready").status() == 503);
+    }
+
+    private static double accessChecks() {
+        return TestClient.of(node).read("/metrics").lines()
+                .filter(line -> line.startsWith("apidrive_job_steps_total{job=\"access-check\"}"))
+                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).sum();
     }
 
     @AfterAll
