@@ -23,7 +23,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Spaces;
 import apidrive.directory.origin.Appointees;
-import apidrive.directory.origin.Heirs;
+import apidrive.directory.origin.LostRights;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.PolicyOrigins;
@@ -218,7 +218,7 @@ public final class Accounts {
                 new Revocation(connection, account.id(), Optional.empty()).endCredentials();
                 Origins.delete(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()));
             }
-            Suspension.ofLostRights(connection, account.id(), actor);
+            LostRights.suspend(connection, account.id(), actor);
             Suspension.ofAccount(connection, account.id(), false);
         });
     }
@@ -264,7 +264,7 @@ public final class Accounts {
             Sql.run(connection, OVERRULE_PROVIDER, account.id());
         }
         if (isDisabled || account.isAdministrator() && !isAdministrator) {
-            Suspension.ofLostRights(connection, account.id(), actor);
+            LostRights.suspend(connection, account.id(), actor);
         }
         if (account.isAdministrator() && !isAdministrator) {
             Appointees.showRolesOf(connection, account.id());
@@ -318,7 +318,7 @@ public final class Accounts {
     public void delete(String name, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
             Account account = lockForRevocation(connection, name);
-            Heirs.inheritMovedShares(connection, account.id());
+            LostRights.inheritMovedShares(connection, account.id());
             Spaces.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);
         });
@@ -329,7 +329,7 @@ public final class Accounts {
         AccountKeys.requireDeletable(connection, account);
         Audit.recordSuccess(connection, actor, Audit.DELETE_ACCOUNT, account.name());
         Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
-        Suspension.ofLostRights(connection, account.id(), actor);  // being disabled, it has lost all spaces
+        LostRights.suspend(connection, account.id(), actor);  // being disabled, it has lost all spaces
         Shares.deleteAllOf(connection, account.id());
         Sql.run(connection, UNLINK, actor.name(), account.id());
         Sessions.signOutAll(connection, account.id(), Optional.empty());  // the cascade would deadlock with a sign-in

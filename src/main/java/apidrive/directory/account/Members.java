@@ -22,7 +22,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.RowUsage;
 import apidrive.directory.Spaces;
-import apidrive.directory.origin.Heirs;
+import apidrive.directory.origin.LostRights;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Suspension;
@@ -147,7 +147,7 @@ public final class Members {
         }
         Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
         if (isLower(role, old)) {
-            Suspension.ofLostRights(connection, member.id(), space, actor);
+            LostRights.suspend(connection, member.id(), space, actor);
         }
         recordOrigin(connection, space, member.id(), old, role, actor);
         Audit.recordSuccess(connection, actor,
@@ -201,7 +201,7 @@ public final class Members {
             PriorityTransaction.ofAdministrator(database).run(step);
         } else {
             long bytes = database.autocommit(connection -> writtenBytes(connection, List.of(id)) + RowUsage.ROW_BYTES
-                    * Heirs.rowsOfLostRole(connection, Accounts.get(connection, member).id(), id));
+                    * LostRights.rowsOfLostRole(connection, Accounts.get(connection, member).id(), id));
             writeBudget.await(actor.name());
             writeBudget.add(actor.name(), bytes);  // first, because a change that is rolled back has written too
             database.run(step);

@@ -40,13 +40,6 @@ public final class Suspension {
                          WHERE (share.space, share.id) = (origin.space, origin.share) AND creator = me.account)
             AND NOT
             """ + Origins.MANAGES;
-    /** The shares and the members of a group outlive the account that set them up, as do those that it widened. */
-    static final String OUTLIVES = """
-            (origin.kind = 'role' OR origin.saved -> 'IsWidened' IS NOT NULL OR EXISTS (
-                SELECT FROM directory.share JOIN directory.space USING (space) JOIN directory.account USING (account)
-                 WHERE (share.space, share.id) = (origin.space, origin.share) AND is_group AND creator IS NOT NULL))
-            """;
-    private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + OUTLIVES);
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
     private static final String MARK_FOREIGN_SHARES = MARK.formatted("""
@@ -63,29 +56,15 @@ public final class Suspension {
     private static final String MARK_MOVED_BY_OPERATOR = """
             UPDATE directory.origin SET needs_review = true
              WHERE space = ? AND share = ANY (?) AND account IS NULL AND first_space IS NULL RETURNING number, kind""";
-    /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
-    private static final String MARK_UNREVIEWED = MARK.formatted("""
-            NOT %s AND EXISTS (
-                SELECT FROM directory.origin AS given
-                 WHERE given.kind = 'member' AND given.needs_review AND given.person = me.account
-                   AND given.space IN (origin.space, origin.first_space))""".formatted(Origins.MANAGES));
     private static final String LOCK_PEOPLE = """
             SELECT person, space FROM directory.origin JOIN directory.account ON account.account = person
              WHERE number = ANY (?) ORDER BY person FOR NO KEY UPDATE OF account""";
-    private static final String IS_DISABLED = "SELECT FROM directory.account WHERE account = ? AND is_disabled";
-    private static final String MARK_UNMANAGED = MARK.formatted("NOT " + Origins.MANAGES);
-    /** A company must not lose its sign-in because an administrator leaves. It is shown, and keeps its sponsors. */
-    private static final String RELEASE_PROVIDERS = """
-            UPDATE directory.origin SET needs_review = true, account = NULL FROM directory.account AS me
-             WHERE me.account = origin.account AND me.account = ? AND kind = 'provider' AND NOT
-            """ + Origins.MANAGES;
-    private static final String HAND_OVER = """
+    static final String MARK_UNMANAGED = MARK.formatted("NOT " + Origins.MANAGES);
+    static final String HAND_OVER = """
             UPDATE directory.origin SET account = NULL FROM directory.account AS me
              WHERE me.account = origin.account AND me.account = ? AND needs_review AND
             """ + IS_LOST;
-    private static final String END_SESSIONS = "DELETE FROM directory.session WHERE creator = ?";
-    private static final String END_LOST_SESSIONS = END_SESSIONS
-            + " AND (SELECT is_disabled OR NOT is_administrator FROM directory.account WHERE account = creator)";
+    static final String END_SESSIONS = "DELETE FROM directory.session WHERE creator = ?";
 
     private record FormerMember(UUID account, int space) {
         static FormerMember of(ResultSet row) throws SQLException {
@@ -116,39 +95,6 @@ public final class Suspension {
             throws SQLException {
         suspend(connection, MARK_OF_CREDENTIAL, account, credential, mayAdminister);
         Sql.run(connection, END_SESSIONS, account);
-        Sql.run(connection, HAND_OVER, account);
-    }
-
-    /**
-     * Suspends what an account has set up as the manager or administrator that it no longer is. The remaining ones
-     * review it. Otherwise an intruder could hide a token from every reset, by creating it with a second administrator
-     * and deleting that one. The shares and members of a group go on working, unless the account has disabled or
-     * deleted itself, or its membership waits for a review: no other account then answers for them.
-     *
-     * @param actor the client that has taken the rights away
-     */
-    public static void ofLostRights(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
-        ofLostRights(connection, account, Optional.empty(), actor);
-    }
-
-    /**
-     * Suspends what an account has set up like {@link #ofLostRights(Connection, UUID, Audit.Actor)}.
-     *
-     * @param space the only space in which the account has lost a role, and so the only one for which the actor
-     *              answers from now on; empty for all
-     */
-    public static void ofLostRights(Connection connection, UUID account, Optional<Integer> space, Audit.Actor actor)
-            throws SQLException {
-        Optional<UUID> heir = Origins.lockAccount(connection, actor);
-        boolean leavesNoHeir = heir.equals(Optional.of(account)) && Sql.exists(connection, IS_DISABLED, account);
-        Sql.run(connection, RELEASE_PROVIDERS, account);
-        Shares.passToGroups(connection, account);
-        Shares.deleteUnauthorized(connection, account);
-        suspend(connection, leavesNoHeir ? MARK_UNMANAGED : MARK_LOST, account);
-        suspend(connection, MARK_UNREVIEWED, account);
-        Heirs.inherit(connection, account, space, actor, heir);
-        suspend(connection, MARK_UNREVIEWED, account);  // again, for a reset that has ended meanwhile
-        Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }
 
