@@ -99,7 +99,8 @@ public final class LostRights {
              WHERE name IN (SELECT unnest(sponsors) FROM directory.account WHERE account = ?)""";
     /** Each thing gets a row for each heir, and three more are written for it. */
     private static final String ROWS_OF_LOST_ROLE = """
-            SELECT (SELECT count(*) FROM directory.origin WHERE account = me.account AND space = team.space)
+            SELECT (SELECT count(*) FROM directory.origin
+                     WHERE account = me.account AND team.space IN (space, first_space))
                    * (3 + cardinality(sponsors) + (SELECT count(*) FROM directory.origin
                                                     WHERE person = me.account AND space = team.space))
               FROM directory.account AS me, directory.space AS team WHERE me.account = ? AND team.account = ?""";
