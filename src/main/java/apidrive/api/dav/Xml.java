@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import apidrive.common.xml.XmlDeclaration;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -30,6 +29,7 @@ import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
 
 import apidrive.common.sql.PageLimit;
+import apidrive.common.xml.XmlDeclaration;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
 import apidrive.http.UploadRequest;

@@ -95,7 +95,7 @@ public final class Exposures {
     private Exposures() {
     }
 
-    /** Records that an account signs in through a locked provider. Does nothing if an operator named its server. */
+    /** Records that an account signs in through a locked provider. Does nothing if its server has no sponsors. */
     public static void recordSignIn(Connection connection, UUID account, UUID provider) throws SQLException {
         Sql.run(connection, RECORD_SIGN_IN, account, provider);
     }

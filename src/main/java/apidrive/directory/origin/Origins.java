@@ -29,8 +29,8 @@ public final class Origins {
             """;
 
     /**
-     * The condition that a row of {@code origin} belongs to a row of {@code share}. It gives the planner no way to join
-     * by the space alone. That looks free while the statistics know no share there, and can take cubic time.
+     * The condition that a row of {@code origin} belongs to a row of {@code share}. It gives the planner no way to
+     * join by the space alone. That looks free while the statistics know no share there, and can take cubic time.
      */
     public static final String IS_OF_SHARE =
             "origin.target = share.id AND origin.space IS NOT DISTINCT FROM share.space";

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends long requests whose client has lost its right, as by a reset. Even an upload whose commit would fail could
- * otherwise keep its slots, and its part of the quota, for days. Thread-safe.
+ * otherwise keep its slots, and its part of the quota, for days. Also checks cached credentials. Thread-safe.
  *
  * <p>Rejected: a check between reads, because a client can send bytes that are not part of the file.
  */
@@ -95,9 +95,9 @@ public final class AccessCheckJob implements Job {
                 watch.cancel(e);
             }
         } catch (SqlFailure e) {
-            LOG.debug("a request goes on, because the directory failed", e);
+            LOG.debug("a check of access is skipped, because the directory failed", e);
         } catch (RuntimeException e) {  // the other requests must still be checked
-            LOG.warn("a request goes on, because the check of its access failed", e);
+            LOG.warn("a check of access failed, and runs again in a few seconds", e);
         }
     }
 }

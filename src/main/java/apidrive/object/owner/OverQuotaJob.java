@@ -85,7 +85,7 @@ public final class OverQuotaJob implements Job {
      * What a client has done lately.
      *
      * @param byOwner     the bytes that it has uploaded, by the id of the owner that got them
-     * @param moveTargets the owner ids of the spaces to which it has moved files
+     * @param moveTargets the owner ids of the spaces to which it has moved files, or tried to
      */
     private record Uploads(Map<String, Long> byOwner, Set<String> moveTargets) {
         long bytes() {
