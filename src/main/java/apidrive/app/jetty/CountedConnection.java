@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
+import apidrive.common.batch.FairQueue;
 import apidrive.common.net.ClientNetwork;
 import apidrive.common.net.HeaderMemory;
 import apidrive.http.connection.SlowClientFilter;
@@ -46,6 +47,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
     private final ConnectionMemory memory;
     private final String address;
+    private final ParserTurns turns;
     /** The layer below TLS, which knows its idle time, and closes without writing to the client. */
     private final EndPoint socket;
     /** Never shrinks, because the parser keeps its buffers for the next request. */
@@ -57,10 +59,12 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private volatile boolean isEvicted;
     private volatile boolean hasWriteFailed;
 
-    CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory) {
+    CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory,
+            FairQueue parsers) {
         super(http, connector, endPoint);
         this.memory = memory;
         this.address = addressOf(endPoint);
+        this.turns = new ParserTurns(parsers, address);
         this.socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
     }
 
@@ -109,11 +113,20 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     @Override
     public void onClose(Throwable cause) {
         memory.remove(this);
+        turns.close();
         super.onClose(cause);
     }
 
     @Override
     public void onFillable() {
+        if (socket.getConnection() instanceof TlsConnection tls && !tls.isEstablished()) {
+            readRequests();  // a handshake has waited in its own queue
+        } else {
+            turns.run(this::readRequests, getExecutor());
+        }
+    }
+
+    private void readRequests() {
         super.onFillable();
         countBytes();  // of a header that is not complete yet
     }
@@ -189,7 +202,9 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                     bufferBytes = getInputBufferSize() / BUFFER_DIVISOR;
                 }
                 countBytes();
-                return super.headerComplete();
+                boolean shouldHandle = super.headerComplete();
+                getHttpChannel().getRequest().setAttribute(SlowClientFilter.END_PARSING, turns.endOfTurn());
+                return shouldHandle;
             }
 
             @Override

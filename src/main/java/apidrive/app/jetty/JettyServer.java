@@ -52,6 +52,7 @@ public final class JettyServer {
 
     private final ConnectionMemory memory;
     private final FairQueue newConnections = FairConnector.newQueue();
+    private final FairQueue parsers = ParserTurns.newQueue();
     private final Server server;
     private final WebAppContext webapp = new WebAppContext();
     private final ServerConnector connector;
@@ -99,7 +100,7 @@ public final class JettyServer {
         HttpConnectionFactory connections = new HttpConnectionFactory(http) {
             @Override
             public Connection newConnection(Connector accepting, EndPoint endPoint) {
-                CountedConnection connection = new CountedConnection(http, accepting, endPoint, memory);
+                CountedConnection connection = new CountedConnection(http, accepting, endPoint, memory, parsers);
                 connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
                 return configure(connection, accepting, endPoint);
             }

@@ -74,6 +74,10 @@ final class TlsConnection extends SslConnection {
         });
     }
 
+    boolean isEstablished() {
+        return isEstablished;
+    }
+
     @Override
     public void onFillable() {
         if (isEstablished) {

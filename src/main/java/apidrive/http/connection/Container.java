@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import apidrive.common.net.HeaderMemory;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /** The operations that the Servlet API lacks, for Jetty and Tomcat. */
 final class Container {
+    static final String END_PARSING = "apidrive.end-parsing";
+
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
     private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
     private static final int JETTY_ABORT = -1;
@@ -130,6 +133,11 @@ final class Container {
         } catch (ClassNotFoundException | LinkageError e) {
             return false;
         }
+    }
+
+    /** Returns the call that frees the request's turn at the parser. Only {@code serve} has such turns. */
+    static BooleanSupplier endOfParsing(HttpServletRequest request) {
+        return request.getAttribute(END_PARSING) instanceof BooleanSupplier end ? end : () -> true;
     }
 
     static boolean isTomcat(ServletResponse response) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.QueueState;
@@ -52,6 +53,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final boolean onlyReads;
     private final boolean isFromProxy;
     private final FilterChain route;
+    private final BooleanSupplier endParsing;
     private final Shutdown shutdown;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -80,6 +82,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
         this.isFromProxy = shared.addresses().isProxy(request.getRemoteAddr());
         this.route = route;
+        this.endParsing = Container.endOfParsing(request);
         this.shutdown = new Shutdown(request.getServletContext());
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -327,7 +330,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         progress.enter(State.QUEUED);
         boolean isBodyPending = in.isPending();
         long bodyBytes = in.bufferedBytes();
-        return () -> shared.workers().run(this, row.threads(), bodyBytes, isBodyPending);
+        return () -> shared.workers().run(this, row.threads(), bodyBytes, isBodyPending, endParsing.getAsBoolean());
     }
 
     private Runnable advanceSending() {

@@ -35,6 +35,11 @@ import org.slf4j.LoggerFactory;
 public final class SlowClientFilter implements Filter {
     /** The attribute of each request that has reached this filter. */
     public static final String REACHED = "apidrive.reached";
+    /**
+     * The attribute in which a container that limits its parsers passes a {@code BooleanSupplier}. That is called
+     * before the route runs or waits, and returns whether the route may run on the container's thread.
+     */
+    public static final String END_PARSING = Container.END_PARSING;
     private static final Logger LOG = LoggerFactory.getLogger(SlowClientFilter.class);
     private static final long STOP_SECONDS = 2;
 

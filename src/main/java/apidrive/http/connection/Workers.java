@@ -94,12 +94,12 @@ final class Workers {
     }
 
     /** Runs the route now or later. {@code bodyBytes} have arrived, and more follow if {@code isBodyPending}. */
-    void run(Task exchange, Threads group, long bodyBytes, boolean isBodyPending) {
+    void run(Task exchange, Threads group, long bodyBytes, boolean isBodyPending, boolean mayUseThisThread) {
         if (group == Threads.CLIENT && restrictedAddresses.contains(exchange.address())) {
             enqueue(exchange, group, restricted);
         } else if (isBodyPending || group == Threads.CLIENT && bodyBytes > SMALL_BODY_BYTES) {
             enqueue(exchange, group, group == Threads.PEER ? peers : uploads);
-        } else if (!runOnThisThread(exchange, group)) {
+        } else if (!mayUseThisThread || !runOnThisThread(exchange, group)) {
             enqueue(exchange, group, switch (group) {
                 case HEALTH, PEER -> peers;
                 case CHUNK -> chunks;

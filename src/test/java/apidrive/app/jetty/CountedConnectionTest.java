@@ -55,7 +55,7 @@ class CountedConnectionTest {
         @Override
         public Connection newConnection(Connector connector, EndPoint endPoint) {
             Connection connection = new CountedConnection(getHttpConfiguration(), connector, endPoint,
-                    ConnectionMemory.ofProcess(false));
+                    ConnectionMemory.ofProcess(false), ParserTurns.newQueue());
             connection.addEventListener(new Connection.Listener() {
                 @Override
                 public void onClosed(Connection ended) {

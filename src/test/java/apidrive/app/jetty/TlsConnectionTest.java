@@ -291,7 +291,7 @@ class TlsConnectionTest {
     private final class Connections extends HttpConnectionFactory {
         @Override
         public Connection newConnection(Connector accepting, EndPoint endPoint) {
-            return new CountedConnection(getHttpConfiguration(), accepting, endPoint, memory);
+            return new CountedConnection(getHttpConfiguration(), accepting, endPoint, memory, ParserTurns.newQueue());
         }
     }
 }

@@ -68,7 +68,7 @@ class WorkersTest {
 
     @BeforeEach
     void sendFlood() {
-        flood.forEach(request -> workers.run(request, Threads.CLIENT, 0, false));
+        flood.forEach(request -> workers.run(request, Threads.CLIENT, 0, false, true));
         turns = started.size();
     }
 
@@ -79,8 +79,8 @@ class WorkersTest {
 
     @Test
     void another_address_and_the_admin_page_start_at_once() {
-        workers.run(new Request("b"), Threads.CLIENT, 0, false);
-        workers.run(new Request("a"), Threads.ADMIN, 0, false);
+        workers.run(new Request("b"), Threads.CLIENT, 0, false, true);
+        workers.run(new Request("a"), Threads.ADMIN, 0, false, true);
 
         assertThat(started).hasSize(turns + 2);
     }
@@ -90,7 +90,7 @@ class WorkersTest {
         Workers idle = new Workers(started::add, new NodeConfig.Objects(1, 32, 64, Duration.ZERO), HEAP_BYTES);
         idle.restrict("a");
 
-        flood.forEach(request -> idle.run(request, Threads.CLIENT, 0, false));
+        flood.forEach(request -> idle.run(request, Threads.CLIENT, 0, false, true));
 
         assertThat(started).hasSize(turns + 8);
     }
@@ -108,10 +108,10 @@ class WorkersTest {
         Runnable[] next = new Runnable[1];
         next[0] = () -> {  // each route stays in its turn while the next request arrives
             running.incrementAndGet();
-            workers.run(new Request("a", next[0]), Threads.HEALTH, 0, false);
+            workers.run(new Request("a", next[0]), Threads.HEALTH, 0, false, true);
         };
 
-        workers.run(new Request("a", next[0]), Threads.HEALTH, 0, false);
+        workers.run(new Request("a", next[0]), Threads.HEALTH, 0, false, true);
 
         assertThat(running).hasValue(turns);
     }
@@ -123,11 +123,11 @@ class WorkersTest {
         next[0] = () -> {
             Client.exemptCurrent();
             if (running.incrementAndGet() <= turns) {
-                workers.run(new Request("a", next[0]), Threads.PEER, 0, false);
+                workers.run(new Request("a", next[0]), Threads.PEER, 0, false, true);
             }
         };
 
-        workers.run(new Request("a", next[0]), Threads.PEER, 0, false);
+        workers.run(new Request("a", next[0]), Threads.PEER, 0, false, true);
 
         assertThat(running).hasValue(turns + 1);
     }
@@ -148,11 +148,11 @@ class WorkersTest {
             if (!isFull.get()) {
                 waiting.incrementAndGet();
                 Client.current().orElseThrow().endTurn();
-                workers.run(new Request("a", route[0]), Threads.CLIENT, bodyBytes, false);
+                workers.run(new Request("a", route[0]), Threads.CLIENT, bodyBytes, false, true);
                 isFull.set(true);
             }
         };
-        workers.run(new Request("a", route[0]), Threads.CLIENT, bodyBytes, false);
+        workers.run(new Request("a", route[0]), Threads.CLIENT, bodyBytes, false, true);
         return waiting.get();
     }
 }
