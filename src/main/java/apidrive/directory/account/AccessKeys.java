@@ -55,7 +55,7 @@ public final class AccessKeys {
 
     /**
      * Returns a key; empty if it is unknown or has ended, its account is disabled or has left the key's group, or the
-     * master key has changed.
+     * master key has changed. Throws BUSY while the account is being reset.
      */
     public Optional<Key> find(String id) {
         return Optional.of(id).filter(ID.asMatchPredicate()).map(UUID::fromString)
@@ -76,7 +76,7 @@ public final class AccessKeys {
     }
 
     private Optional<Key> key(ResultSet row) throws SQLException {
-        Identity identity = Credentials.credential(row).identity();
+        Identity identity = Credentials.credential(AccessFreeze.check(row)).identity();
         return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(identity, secret));
     }
 }

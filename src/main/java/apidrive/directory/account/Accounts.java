@@ -197,8 +197,12 @@ public final class Accounts {
             database.run(connection -> update(connection, lock(connection, name), update, actor));
             return;
         }
-        new PriorityTransaction(database, actor)
-                .run(connection -> update(connection, lockForRevocation(connection, name), update, actor));
+        new PriorityTransaction(database, actor).run(connection -> {
+            if (update.isDisabled().orElse(false)) {
+                AccessFreeze.ofAccount(connection, name);
+            }
+            update(connection, lockForRevocation(connection, name), update, actor);
+        });
     }
 
     /**
@@ -209,6 +213,7 @@ public final class Accounts {
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
+            AccessFreeze.ofAccount(connection, name);
             Account account = lockForRevocation(connection, name);
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),

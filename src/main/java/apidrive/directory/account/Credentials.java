@@ -25,7 +25,7 @@ import apidrive.directory.secret.TokenText;
 
 /**
  * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored; only
- * {@link AccessKeys} also stores encrypted secrets. Thread-safe.
+ * {@link AccessKeys} also stores encrypted secrets. Checking a secret throws BUSY during a reset. Thread-safe.
  */
 public final class Credentials {
     private static final int MAX_PER_ACCOUNT = 200;
@@ -33,7 +33,7 @@ public final class Credentials {
             INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at,
                                               access, folder_space, folder_path, folder_entry)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint) ON CONFLICT (id) DO NOTHING""";
-    private static final String SELECT = """
+    private static final String SELECT_WITH = """
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
@@ -41,8 +41,14 @@ public final class Credentials {
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND NOT is_suspended
                AND (ends_at IS NULL OR ends_at > now())
-            """.formatted(LastUse.COLUMN);
-    static final String BY_ID = SELECT + "AND id = ?";
+            """;
+    private static final String SELECT = SELECT_WITH.formatted(LastUse.COLUMN);
+    /** A token of the drive, and the password link for another person, end with the access of their creator. */
+    private static final String IS_FROZEN = AccessFreeze.column("""
+            COALESCE((SELECT origin.account FROM directory.origin
+                       WHERE token = credential.id AND (credential.account IS NULL OR credential.kind = 'link')),
+                     credential.account)""", "administers AND is_administrator IS NOT FALSE");
+    static final String BY_ID = SELECT_WITH.formatted(LastUse.COLUMN + ", " + IS_FROZEN) + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
     static final String USE = LastUse.update("credential");
@@ -148,7 +154,8 @@ public final class Credentials {
 
     private <T> Optional<T> find(String text, Sql.Reader<T> reader) {
         return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString("hash"))
-                ? Optional.of(reader.read(row)) : Optional.<T>empty(), token.id())).flatMap(found -> found);
+                ? Optional.of(reader.read(AccessFreeze.check(row))) : Optional.<T>empty(), token.id()))
+                .flatMap(found -> found);
     }
 
     /** Returns the valid credentials of an account, oldest first; those of the node if {@code account} is empty. */

@@ -35,13 +35,14 @@ public final class Grants {
                 SELECT id FROM directory.credential WHERE account = ? AND application = COALESCE(?::uuid, application)
                 ORDER BY COALESCE(used_at, created_at) DESC OFFSET ?)""";
     private static final String SELECT = """
-            SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at
+            SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at, %s
             FROM directory.credential
             JOIN directory.account AS person USING (account)
             JOIN directory.application ON application.id = credential.application
             JOIN directory.account AS owner ON owner.account = application.owner
             WHERE credential.id = ? AND ends_at > now() AND NOT person.is_disabled AND NOT owner.is_disabled
-              AND NOT person.is_paused AND NOT application.is_suspended""";
+              AND NOT person.is_paused AND NOT application.is_suspended"""
+            .formatted(AccessFreeze.column("person.account", "false"));
     private static final String ROTATE = """
             UPDATE directory.credential SET old_hash = hash, hash = ?, used_at = now(), ends_at = now() + ?::interval
             WHERE id = ? AND hash = ?""";
@@ -135,6 +136,7 @@ public final class Grants {
     }
 
     private static Grant grant(ResultSet row) throws SQLException {
+        AccessFreeze.check(row);
         UUID id = row.getObject(1, UUID.class);
         Identity identity = new Identity(row.getString(2), Optional.of(row.getObject(3, UUID.class)), false,
                 Optional.empty(), Optional.of(id));

@@ -83,6 +83,7 @@ public final class PasswordLinks {
     }
 
     private Optional<Link> lockOut(Connection connection, String name, Audit.Actor actor) throws SQLException {
+        AccessFreeze.withAppointees(connection, name, Origins.personBehind(connection, actor));
         Account account;
         try {
             account = Accounts.lockForRevocation(connection, name);

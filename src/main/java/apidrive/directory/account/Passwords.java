@@ -149,7 +149,7 @@ public final class Passwords {
 
     private void replace(Identity identity, String password, Ending ending, String client) {
         String hash = hash(password);
-        new PriorityTransaction(database, identity).run(connection -> {
+        Database.Work<Void> change = connection -> {
             Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
@@ -165,7 +165,14 @@ public final class Passwords {
             }
             Audit.recordSuccess(connection, Audit.Actor.of(account, client), "change-password",
                     account.name() + (ending == Ending.EVERYTHING ? " and end everything else" : ""));
-        });
+            return null;
+        };
+        PriorityTransaction transaction = new PriorityTransaction(database, identity);
+        if (ending == Ending.EVERYTHING) {
+            transaction.callOwnReset(identity.name(), Optional.empty(), change);
+        } else {
+            transaction.call(change);
+        }
     }
 
     /** The reset of a former administrator suspends none, because no administrator might be left to review them. */
@@ -198,7 +205,9 @@ public final class Passwords {
             factors.verify(owner, code, device.client());
         }
         String hash = hash(password);
-        return new PriorityTransaction(database, owner.name(), owner.isAdministrator()).call(connection -> {
+        Optional<UUID> spared = database.autocommit(connection -> Origins.holder(connection, link.id()));
+        PriorityTransaction transaction = new PriorityTransaction(database, owner.name(), owner.isAdministrator());
+        return transaction.callOwnReset(owner.name(), spared, connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.holder(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {

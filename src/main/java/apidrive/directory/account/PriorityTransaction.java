@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 
 import apidrive.common.batch.Client;
@@ -84,6 +85,21 @@ public record PriorityTransaction(Database database, Optional<String> ownSpace, 
     /** Runs the work like {@link Database#inTransaction}, and again if it was cancelled. */
     public <T> T call(Database.Work<T> work) {
         return callWithoutSpaces(ownSpace.isEmpty() ? work : connection -> runSparingGroups(connection, work));
+    }
+
+    /**
+     * Like {@link #call}, for the reset of an account by its owner. It begins with an {@link AccessFreeze}, which for
+     * an administrator includes the appointees except {@code spared}.
+     */
+    <T> T callOwnReset(String name, Optional<UUID> spared, Database.Work<T> work) {
+        return callWithoutSpaces(connection -> {
+            if (ownSpace.isEmpty()) {
+                AccessFreeze.withAppointees(connection, name, spared);
+                return work.on(connection);
+            }
+            AccessFreeze.ofAccount(connection, name);
+            return runSparingGroups(connection, work);
+        });
     }
 
     /** Like {@link #call}, for work that locks no space, and so should wait for none. */

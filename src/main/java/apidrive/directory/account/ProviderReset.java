@@ -30,7 +30,8 @@ public record ProviderReset(Database database) {
      * minutes.
      */
     public Sessions.Opened endEverything(Identity identity, Sessions.Device device) {
-        return new PriorityTransaction(database, identity).call(connection -> {
+        PriorityTransaction transaction = new PriorityTransaction(database, identity);
+        return transaction.callOwnReset(identity.name(), Optional.empty(), connection -> {
             Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.requireSession());
             SignIn signIn = Sql.first(connection, RECENT_PROVIDER,

@@ -20,7 +20,10 @@ import apidrive.common.text.UpperCase;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 
-/** The sessions of browsers, which send a cookie, and of programs, which have a refresh token. Thread-safe. */
+/**
+ * The sessions of browsers, which send a cookie, and of programs, which have a refresh token. Opening or finding one
+ * throws BUSY while its account is being reset. Thread-safe.
+ */
 public final class Sessions {
     /** How long the session of a browser lasts at most. */
     public static final Duration BROWSER_LIFETIME = Duration.ofHours(12);
@@ -56,10 +59,11 @@ public final class Sessions {
             SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
                    host(client) AS address, user_agent, session.created_at, used_at,
                    account IS NOT NULL AND session.provider IS DISTINCT FROM 'oidc' AND %s AS needs_second_factor,
-                   %s
+                   %s, %s
               FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
-            """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN);
+            """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN,
+                    AccessFreeze.column("COALESCE(account, creator)", "is_administrator IS NOT FALSE"));
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String BY_REFRESH_TOKEN = SELECT + "AND ? IN (id, request) AND kind = 'program'";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
@@ -301,6 +305,7 @@ public final class Sessions {
     }
 
     private static Session session(ResultSet row) throws SQLException {
+        AccessFreeze.check(row);
         UUID id = row.getObject("id", UUID.class);
         Identity identity = new Identity(row.getString("name"),
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),

@@ -166,7 +166,7 @@ class GroupsTest {
                     .succeedsWithin(Duration.ofSeconds(20));
             slow.rollback();
             reset.join().ok();
-            assertThat(thief.join().status()).isIn(401, 403);
+            assertThat(thief.join().status()).isIn(401, 403, 503);
         }
         stranger.get(link).is(404);
     }

@@ -24,6 +24,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -560,11 +561,14 @@ class ResetTest {
         CompletableFuture<Document> lockOut;
         CompletableFuture<Integer> late;
 
+        database.update("UPDATE directory.session SET used_at = now() - interval '2 minutes' WHERE name = ?", name);
+
         try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Sql.run(lock, "SELECT FROM directory.account WHERE name = ? FOR UPDATE", name);
-            lockOut = database.startWaiting(1, () -> admin.ok("POST", path + "/password-link?lockOut=true"));
-            late = database.startWaiting(2, () -> switch (way) {
+            Savepoint authenticated = lock.setSavepoint();  // the request then waits to record the use of its session
+            Sql.run(lock, "SELECT FROM directory.session WHERE name = ? FOR UPDATE", name);
+            late = database.startWaiting(1, () -> switch (way) {
                 case "disable" -> thief.json("PUT", path, "IsDisabled", true).status();
                 case "demote" -> thief.json("PUT", path, "IsAdministrator", false).status();
                 case "delete" -> thief.status("DELETE", path);
@@ -572,6 +576,9 @@ class ResetTest {
                         .status("POST", "/api/drive/upload");
                 default -> thief.json("PUT", "/api/admin/spaces/" + name, "Quota", 0).status();
             });
+            lockOut = database.startWaiting(2, () -> admin.ok("POST", path + "/password-link?lockOut=true"));
+            lock.rollback(authenticated);
+            await().until(() -> database.lockWaiters() >= 2);
             lock.rollback();
         }
 
@@ -687,8 +694,9 @@ class ResetTest {
         try (Connection lock = database.owner().getConnection()) {
             lock.setAutoCommit(false);
             Sql.run(lock, "SELECT FROM directory.account WHERE name = 'linker' FOR UPDATE");
-            database.startWaiting(1, () -> honest.ok("POST", "/api/admin/accounts/linker/password-link?lockOut=true"));
-            CompletableFuture<Integer> late = database.startWaiting(2, () ->
+            database.startWaiting(1, () -> resetLink("linker"));  // so the lock-out has frozen nothing yet
+            database.startWaiting(2, () -> honest.ok("POST", "/api/admin/accounts/linker/password-link?lockOut=true"));
+            CompletableFuture<Integer> late = database.startWaiting(3, () ->
                     stranger.json("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD).status());
             lock.rollback();
 

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -523,10 +524,13 @@ class ProviderAccountsTest {
 
         runner.inTransaction(holder -> {
             Spaces.stopChanges(holder, "slow");
-            CompletableFuture<?> reset =
-                    CompletableFuture.runAsync(() -> passwords.links().create("victim", true, root));
-            awaitBlocked();
-            passwords.useLink(link, "ladder violet quarry mint", Optional.empty(), BROWSER);
+            Savepoint linkIsChecked = holder.setSavepoint();
+            Spaces.stopChanges(holder, "wanda");
+            CompletableFuture<?> use = database.startWaiting(1,
+                    () -> passwords.useLink(link, "ladder violet quarry mint", Optional.empty(), BROWSER));
+            CompletableFuture<?> reset = database.startWaiting(2, () -> passwords.links().create("victim", true, root));
+            holder.rollback(linkIsChecked);
+            use.join();
             return reset;
         }).join();
 
