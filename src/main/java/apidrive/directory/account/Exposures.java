@@ -32,13 +32,18 @@ public final class Exposures {
                 ON CONFLICT (account, sponsor, server) DO UPDATE SET is_trusted = false WHERE exposure.is_trusted""";
     private static final String RECORD_LINK = """
             INSERT INTO directory.exposure (account, sponsor, server)
-            SELECT ?, unnest(sponsors || name), '' FROM directory.account WHERE account = ?::uuid
+            SELECT ?, unnest(sponsors || name), ? FROM directory.account WHERE account = ?::uuid
                 ON CONFLICT DO NOTHING""";
     /**
      * The {@code server} of an exposure through a password. No provider has this server, so a reset also ends the
      * exposure of an account that was demoted.
      */
     private static final String BY_PASSWORD = "password link";
+    /**
+     * The {@code server} of an account that was unlinked. That is rare, unlike the first links of a company, and lets
+     * an intruder in without the owner noticing. So a reset ends this exposure for an ordinary account too.
+     */
+    private static final String BY_UNLINK = "unlink";
     private static final String RECORD_PASSWORD = """
             INSERT INTO directory.exposure (account, sponsor, server, since)
             SELECT account, unnest(sponsors), ?, 'epoch'
@@ -47,6 +52,9 @@ public final class Exposures {
                     WHERE account = account.account AND kind = 'password' AND created_at < now() - interval '30 days')
                 ON CONFLICT DO NOTHING""";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
+    private static final String ADMINISTERS_OR_WAS_RESET = """
+            SELECT FROM directory.account
+             WHERE account = ? AND (is_administrator OR reset_at > now() - interval '30 days')""";
     /** A sign-in holds this lock while it records its exposure. */
     private static final String LOCK_PROVIDERS = "SELECT FROM directory.provider ORDER BY kind FOR NO KEY UPDATE";
     /**
@@ -71,6 +79,10 @@ public final class Exposures {
             TAKE.formatted("sponsor = ? AND name <> sponsor AND server = '" + BY_PASSWORD + "'");
     private static final String TAKE_OF_SERVER =
             TAKE.formatted("server IN (SELECT server FROM directory.provider WHERE id = ? AND is_suspended)");
+    private static final String TAKE_OF_LINK = TAKE.formatted("""
+            account = ? AND server = '' AND name <> sponsor AND NOT EXISTS (
+                SELECT FROM directory.account AS linker
+                 WHERE linker.name = sponsor AND GREATEST(linker.created_at, linker.reset_at) < since)""");
     private static final String TRUST = """
             UPDATE directory.exposure SET is_trusted = true FROM directory.provider
              WHERE id = ? AND provider.server = exposure.server AND NOT is_suspended
@@ -81,6 +93,11 @@ public final class Exposures {
               FROM directory.exposure JOIN directory.account USING (account)
              WHERE sponsor = ? AND NOT is_administrator AND credential.account = exposure.account
                AND credential.created_at >= since AND administers AND kind <> 'password'""";
+    /** The password link that an administrator has created for their own account has no origin. */
+    private static final String END_OWN_LINKS = """
+            DELETE FROM directory.credential USING directory.exposure
+             WHERE sponsor = ? AND credential.account = exposure.account AND credential.created_at >= since
+               AND kind = 'link' AND NOT EXISTS (SELECT FROM directory.origin WHERE token = id)""";
     private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
     private static final String END_CREDENTIALS = """
             DELETE FROM directory.credential WHERE account = ? AND created_at >= ? AND id IS DISTINCT FROM
@@ -102,21 +119,33 @@ public final class Exposures {
 
     /** Records that an administrator has linked an account; {@code sponsor} is empty if no account answers for it. */
     public static void recordLink(Connection connection, UUID account, Optional<UUID> sponsor) throws SQLException {
-        Sql.run(connection, RECORD_LINK, account, sponsor.orElse(null));
+        Sql.run(connection, RECORD_LINK, account, "", sponsor.orElse(null));
     }
 
     /**
-     * Records that any sponsor may have chosen the password of an account, and so have all its credentials. Does
-     * nothing for a password of more than 30 days, with which its owner must have signed in.
+     * Records that an administrator has unlinked an account. Ends the access that came through the link if its creator
+     * has been reset or deleted since; the session of the actor stays.
      */
-    public static void recordPassword(Connection connection, UUID account) throws SQLException {
-        Sql.run(connection, RECORD_PASSWORD, BY_PASSWORD, account);
+    public static void recordUnlink(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
+        end(connection, TAKE_OF_LINK, account, actor);
+        Sql.run(connection, RECORD_LINK, account, BY_UNLINK, Origins.lockAccount(connection, actor).orElse(null));
+    }
+
+    /**
+     * Records that any sponsor may have chosen the password of an account that is being linked, and so have all its
+     * credentials. Does nothing for the first password of an ordinary account, or for one of more than 30 days, with
+     * which its owner must have signed in.
+     */
+    public static void recordPasswordBeforeLink(Connection connection, UUID account) throws SQLException {
+        if (Sql.exists(connection, ADMINISTERS_OR_WAS_RESET, account)) {
+            Sql.run(connection, RECORD_PASSWORD, BY_PASSWORD, account);
+        }
     }
 
     /** An owner without a provider notices a stranger's password, and asks for another reset. */
     static void recordPasswordIfLinked(Connection connection, UUID account) throws SQLException {
         if (Sql.exists(connection, IS_LINKED, account)) {
-            recordPassword(connection, account);
+            Sql.run(connection, RECORD_PASSWORD, BY_PASSWORD, account);
         }
     }
 
@@ -130,6 +159,7 @@ public final class Exposures {
         Sql.rows(connection, LOCK_PROVIDERS, row -> true);
         end(connection, TAKE_OF_SPONSOR, sponsor.name(), actor);
         Appointees.suspend(connection, sponsor, issuer);
+        Sql.run(connection, END_OWN_LINKS, sponsor.name());
         end(connection, TAKE_PASSWORDS, sponsor.name(), actor);
         Sql.run(connection, LIMIT_TOKENS, sponsor.name());
     }
@@ -166,6 +196,7 @@ public final class Exposures {
             Sql.run(connection, SET_RESET, account);
             Sessions.signOutAll(connection, account, actor.session());
             Sql.run(connection, END_CREDENTIALS, account, exposed.since(), actor.credential().orElse(null), session);
+            Revocation.endCloudSignIns(connection, account);
             Revocation.endUploads(connection, account);
             Suspension.ofAccount(connection, account, false);
         }

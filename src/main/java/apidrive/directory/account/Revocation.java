@@ -57,7 +57,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
     void endSignIns() throws SQLException {
         Sql.run(connection, DELETE_OLD, account, password.orElse(null));
         Sql.run(connection, END_PROVIDER_SESSIONS, account);
-        Sql.run(connection, END_PROVIDER_SIGN_IN, account);
+        endCloudSignIns(connection, account);
     }
 
     /**
@@ -77,6 +77,11 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
         Sql.run(connection, DELETE_ALL, account, password.orElse(null));
         Sql.run(connection, UNLINK, account, provider.orElse(null), provider.isEmpty());
         endUploads(connection, account);
+    }
+
+    /** Keeps the cloud accounts that are connected to an account from signing in. */
+    static void endCloudSignIns(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, END_PROVIDER_SIGN_IN, account);
     }
 
     /** Ends all unfinished resumable uploads of an account. */

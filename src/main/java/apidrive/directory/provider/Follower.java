@@ -30,7 +30,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     static final String ACTOR = "single sign-on";
     /** Rows of {@code provider_group} for each provider. */
     static final int MAX_GROUPS = 2_000;
-    private static final int MAX_WAITING = 1_000;  // people without an account; the oldest make room
+    private static final int MAX_WAITING = 1_000;  // people who never had an account; the oldest make room
     private static final int MAX_LINKS = 100_000;  // as many as registration allows
 
     private static final String STORE = """
@@ -40,8 +40,8 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
                    groups = excluded.groups, seen_at = now()""";
     private static final String DELETE_SURPLUS = """
             DELETE FROM directory.provider_link WHERE (kind, issuer, subject) IN (
-                SELECT kind, issuer, subject FROM directory.provider_link WHERE account IS NULL AND kind = ?
-                 ORDER BY seen_at DESC OFFSET ?)""";
+                SELECT kind, issuer, subject FROM directory.provider_link
+                 WHERE account IS NULL AND linked_by IS NULL AND kind = ? ORDER BY seen_at DESC OFFSET ?)""";
     private static final String COUNT_LINKS = "SELECT count(*) FROM directory.provider_link";
     private static final String SET_ACCOUNT = """
             UPDATE directory.provider_link

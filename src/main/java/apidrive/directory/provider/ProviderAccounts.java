@@ -26,6 +26,14 @@ public final class ProviderAccounts {
              WHERE NOT is_group AND (name = wanted OR email = ?) AND NOT EXISTS (
                    SELECT FROM directory.provider_link WHERE account = account.account AND kind = ? AND issuer = ?)
             """;
+    /** An intruder can change the address of an account or delete it, but not what the other provider has said. */
+    private static final String KNOWN_TO_OTHER = """
+            SELECT name FROM directory.provider_link AS other, (SELECT ?::text, ?::text, ?::text, ?::text)
+                   AS given (wanted, address, own_kind, own_issuer)
+             WHERE kind <> own_kind AND (lower(name) = wanted OR email = address)
+               AND (account IS NOT NULL OR linked_by IS NOT NULL) AND NOT EXISTS (
+                   SELECT FROM directory.provider_link
+                    WHERE account = other.account AND kind = own_kind AND issuer = own_issuer)""";
     /** An address that the owner has entered is not verified, so any account could claim that of a colleague. */
     private static final String LIKELY_OWN = NAMESAKE + """
             AND (name = wanted OR NOT EXISTS (
@@ -75,8 +83,8 @@ public final class ProviderAccounts {
             throws SQLException {
         Follower follower = Follower.of(connection, provider, client);
         Link link = follower.store(person);
-        if (link.account().isEmpty()
-                && (link.linkedBy().isPresent() || find(connection, NAMESAKE, link).isPresent())) {
+        if (link.account().isEmpty() && (link.linkedBy().isPresent() || find(connection, NAMESAKE, link).isPresent()
+                || find(connection, KNOWN_TO_OTHER, link).isPresent())) {
             Audit.add(connection, follower.actor(), "sign-in", person.name(), "waits for a link");
             return Optional.empty();
         }

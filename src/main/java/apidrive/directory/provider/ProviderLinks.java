@@ -22,6 +22,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.LdapAccounts;
+import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
@@ -111,8 +112,8 @@ public final class ProviderLinks {
             throw NAME_TAKEN.because("'" + account.name() + "' is linked to another person; unlink it first");
         }
         Sql.run(connection, DELETE_FORMER, provider.kind().text(), account.id(), provider.issuer());
-        if (account.isAdministrator() && account.hasPassword()) {
-            Exposures.recordPassword(connection, account.id());  // its tokens stay, and go on administering
+        if (account.hasPassword()) {
+            Exposures.recordPasswordBeforeLink(connection, account.id());  // its tokens stay
         }
         if (!actor.account().equals(Optional.of(account.id()))) {
             Exposures.recordLink(connection, account.id(),
@@ -130,15 +131,18 @@ public final class ProviderLinks {
     /**
      * Removes a link, and ends the sessions that came through it. The account keeps its files, groups and rights, and
      * the person waits for another link. A person who is waiting already is removed from the list. Throws NOT_FOUND,
-     * and WOULD_LOCK_OUT if the actor depends on this link to sign in.
+     * and WOULD_LOCK_OUT if the actor depends on this link to sign in. See {@link Exposures#recordUnlink}.
      */
     public void unlink(ProviderKind kind, String subject, Audit.Actor actor) {
-        database.run(connection -> {
+        PriorityTransaction.ofAdministrator(database).run(connection -> {
             ProviderRow provider = ProviderRow.lock(connection, kind, actor);
             Link link = find(connection, kind, subject);
             Audit.recordSuccess(connection, actor, "unlink-account",
                     kind.text() + " " + link.account().orElse("none") + " " + subject);
             if (link.account().isEmpty()) {
+                if (link.linkedBy().isPresent()) {  // the person had an account, and can now get a second one
+                    provider.addSponsor(connection, actor);
+                }
                 Sql.run(connection, DELETE, kind.text(), provider.issuer(), subject);
                 return;
             }
@@ -148,6 +152,7 @@ public final class ProviderLinks {
             }
             Follower.of(connection, provider, null)
                     .setAccount(link.person(), Optional.empty(), Optional.of(actor.name()));
+            Exposures.recordUnlink(connection, account, actor);
             Sql.run(connection, END_SESSIONS, kind.text(), account);
             Pauses.resume(connection);
         });

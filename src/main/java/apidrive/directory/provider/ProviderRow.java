@@ -80,9 +80,14 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
 
     /** Audits a change that could give access, and makes a reset of the actor's account suspend the provider. */
     void recordChange(Connection connection, Audit.Actor actor, String action, String subject) throws SQLException {
-        Optional<UUID> account = Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor);
-        Sql.run(connection, ADD_SPONSOR, id, account.orElse(null));
+        Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor);
+        addSponsor(connection, actor);
         Audit.recordSuccess(connection, actor, action, kind.text() + " " + subject);
+    }
+
+    /** Makes a reset of the actor's account suspend the provider, and leaves the provider in any review. */
+    void addSponsor(Connection connection, Audit.Actor actor) throws SQLException {
+        Sql.run(connection, ADD_SPONSOR, id, Origins.lockAccount(connection, actor).orElse(null));
     }
 
     /** Throws WOULD_LOCK_OUT while providers are the only way in. {@code change} begins the message. */

@@ -42,6 +42,7 @@ import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.TokenText;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -734,6 +735,109 @@ class ProviderAccountsTest {
 
         assertThat(database.texts("SELECT kind FROM directory.origin WHERE needs_review AND person = '%s'"
                 .formatted(accounts.get("eve").id()))).contains("member", "account");
+    }
+
+    @Test
+    void a_reset_suspends_the_second_account_of_a_person_whom_an_appointee_dismissed() {
+        Audit.Actor helper = localAdministrator("helper", actor(signIn(PROVIDER, "robbed", "admins")));
+        accounts.delete("robbed", helper);
+        links.unlink(OIDC, "robbed", helper);
+        localAdministrator("hidden", actor(signIn(PROVIDER, "robbed", "admins")));
+
+        passwords.links().create("robbed", true, root);
+
+        assertThat(accounts.all().filter(Account::isAdministrator).map(Account::name)).containsExactly("root");
+    }
+
+    @Test
+    void waiting_people_do_not_push_out_a_person_whose_account_was_deleted() {
+        admit("1", "ada");
+        accounts.delete("ada", root);
+        database.update("""
+                INSERT INTO directory.provider_link (kind, issuer, subject, name, groups)
+                SELECT 'oidc', ?, 'waiting' || generate_series(1, 1000), 'waiting', '{}'""", ISSUER);
+        admit("2", "bob");
+
+        assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_person_of_one_provider_gets_no_second_account_through_the_other(boolean isDeleted) {
+        Provider ldap = withServer(LDAP, "good");
+        providers.save(ldap, root);
+        accounts.setEmail("ada", Optional.empty(), actor(signIn(ldap, "ada")));
+        if (isDeleted) {
+            accounts.delete("ada", root);
+        }
+        Person twin = new Person(ISSUER, "1", "lovelace", Optional.empty(), Optional.of("ada@example.org"), Set.of());
+
+        assertThatThrownBy(() -> people.admit(PROVIDER, twin, CLIENT)).matches(FORBIDDEN::matches);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"link", "password", "password after a link by hand"})
+    void a_reset_ends_the_access_to_an_ordinary_account_that_was_unlinked_for_a_while(String way) {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        signIn(PROVIDER, "wanda");
+        links.unlink(OIDC, "wanda", way.endsWith("by hand") ? root : victim);
+        if (way.endsWith("by hand")) {
+            links.link(OIDC, "wanda", Optional.of("wanda"), root);
+        }
+        String stolen = token(way.equals("link") ? linkThief("wanda", victim) : setPassword("wanda", victim));
+        links.find(OIDC, "thief").ifPresent(link -> links.unlink(OIDC, "thief", victim));
+        links.link(OIDC, "wanda", Optional.of("wanda"), victim);
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(works(stolen)).isFalse();
+    }
+
+    @Test
+    void a_reset_ends_the_own_password_link_of_an_administrator_who_was_linked_and_demoted() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        localAdministrator("boss", OPERATOR);
+        TokenText link =
+                passwords.links().create("boss", false, actor(linkThief("boss", victim))).orElseThrow().token();
+        accounts.update("boss", new Accounts.Update(Optional.empty(), Optional.of(false), Optional.empty()), victim);
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(new Credentials(runner).find(link.text())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unlinking_ends_the_credentials_since_the_link_if_its_creator_was_reset(boolean isReset) {
+        accounts.create(Accounts.Draft.person("wanda", Optional.empty(), Optional.empty()), root);
+        String token = token(linkThief("wanda", localAdministrator("victim", OPERATOR)));
+        if (isReset) {
+            passwords.links().create("victim", true, root);
+            providers.save(PROVIDER, root);
+        }
+
+        links.unlink(OIDC, "thief", root);
+
+        assertThat(works(token)).isEqualTo(!isReset);
+    }
+
+    @Test
+    void a_reset_ends_the_sign_in_by_a_cloud_that_was_connected_to_an_exposed_account() {
+        localAdministrator("boss", OPERATOR);
+        linkThief("boss", localAdministrator("victim", OPERATOR));
+        database.execute("""
+                INSERT INTO directory.store (store, space, name, kind, zone, allows_sign_in)
+                SELECT gen_random_uuid(), space, 'box', 'box', 'box', true FROM directory.space WHERE name = 'boss'""");
+
+        passwords.links().create("victim", true, root);
+
+        assertThat(database.number("SELECT count(*) FROM directory.store WHERE allows_sign_in")).isZero();
+    }
+
+    private Sessions.Opened linkThief(String account, Audit.Actor actor) {
+        links.add(OIDC, person("thief", "thief"));
+        links.link(OIDC, "thief", Optional.of(account), actor);
+        return signIn(PROVIDER, "thief");
     }
 
     private void addOlderSessions(String name, int count) {
