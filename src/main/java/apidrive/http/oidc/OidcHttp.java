@@ -42,7 +42,7 @@ public final class OidcHttp implements AutoCloseable {
                 headers, Objects.requireNonNullElse(request.getBody(), "").getBytes(UTF_8))));
         HTTPResponse response = new HTTPResponse(reply.status());
         reply.headers().forEach(response::setHeader);
-        response.setBody(new String(reply.body(), UTF_8));
+        response.setBody(OidcAnswers.requireFewValues(new String(reply.body(), UTF_8)));
         return response;
     }
 

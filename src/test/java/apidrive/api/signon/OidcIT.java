@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,6 +170,14 @@ class OidcIT {
         provider.set("signature", signature);
 
         assertThat(trip("1").complete().is(502).text()).contains("ID token is not valid");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"idToken, no valid tokens", "userInfo, too many values"})
+    void refuses_an_answer_with_thousands_of_arrays(String answer, String reason) {
+        provider.set(answer, new Document().with("padding", Collections.nCopies(3_000, List.of())));
+
+        assertThat(trip("1").complete().is(502).text()).contains(reason);
     }
 
     @Test
