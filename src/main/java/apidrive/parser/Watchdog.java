@@ -3,7 +3,6 @@ package apidrive.parser;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Kills a parser process that works too long on a file, or has been idle too long. Thread-safe. */
 final class Watchdog {
@@ -34,7 +33,8 @@ final class Watchdog {
 
     synchronized void beginFile() {
         deadlineNanos = System.nanoTime() + limits.realTime().toNanos();
-        maxProcessorTime = Optional.of(processorTime(process.toHandle()).plus(limits.processorTime()));
+        Duration used = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        maxProcessorTime = Optional.of(used.plus(limits.processorTime()));
     }
 
     synchronized void endFile() {
@@ -46,9 +46,8 @@ final class Watchdog {
         return hasExceededProcessorTime;
     }
 
-    /** Kills the process before the programs that it has started, so that it cannot blame the file for their end. */
     void kill() {
-        withDescendants().toList().forEach(ProcessHandle::destroyForcibly);
+        new ProcessTree(process).kill();
     }
 
     private synchronized void check() {
@@ -60,16 +59,6 @@ final class Watchdog {
     }
 
     private Duration totalProcessorTime() {
-        return withDescendants().map(Watchdog::processorTime).reduce(Duration.ZERO, Duration::plus);
-    }
-
-    /** The id of an ended process may already belong to another one. */
-    private Stream<ProcessHandle> withDescendants() {
-        return process.isAlive() ? Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                : Stream.empty();
-    }
-
-    private static Duration processorTime(ProcessHandle process) {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+        return new ProcessTree(process).processorTime().orElse(Duration.ZERO);
     }
 }

@@ -6,23 +6,33 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
 import apidrive.parser.ExitCodes;
+import apidrive.parser.ProcessTree;
 import apidrive.parser.UnreadableFile;
 import org.apache.commons.io.FileUtils;
 
 /** Runs a {@link Converter}. It inherits the memory limit of the parser process, and shares its time limits. */
 record ConverterProgram(String path) {
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
-    private static final int EXIT_MISSING_LIBRARY = 127;
+    private static final Set<Integer> EXIT_CANNOT_START = Set.of(126, 127);  // of nice, and of the dynamic linker
+    /** heif-convert starts further threads for each level of nested grids, and has no option against that. */
+    private static final List<String> LOW_PRIORITY = Stream.of("/usr/bin/nice", "/bin/nice")
+            .filter(nice -> Files.isExecutable(Path.of(nice))).limit(1).toList();
     private static final long MAX_SCRATCH_BYTES = 96 << 20;  // one HEIC file can hold thousands of pictures
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+    /** A program hangs if it has all its input, and uses no processor time between that many checks: 15 seconds. */
+    private static final int CHECKS_UNTIL_HUNG = 750;
     private static final Executor NEW_THREAD = task -> Threads.start("pipe", task);
 
     /** Returns the standard output. Throws {@link UnreadableFile} if the program fails, and BUSY if it cannot run. */
@@ -31,13 +41,13 @@ record ConverterProgram(String path) {
         CompletableFuture<Void> feeding = CompletableFuture.runAsync(() -> feed(input, process), NEW_THREAD);
         CompletableFuture<byte[]> output = CompletableFuture.supplyAsync(() -> readOutput(process), NEW_THREAD);
         try {
-            awaitExit(process);
+            awaitExit(process, feeding);
         } finally {
-            process.toHandle().destroyForcibly();
+            new ProcessTree(process).kill();
             feeding.join();  // only one thread at a time may talk to the node
         }
         int exitCode = process.exitValue();
-        if (ExitCodes.wasKilled(exitCode) || exitCode == EXIT_MISSING_LIBRARY) {
+        if (ExitCodes.wasKilled(exitCode) || EXIT_CANNOT_START.contains(exitCode)) {
             throw BUSY.because(path + " ended with exit code " + exitCode);
         }
         if (exitCode != 0) {
@@ -48,15 +58,23 @@ record ConverterProgram(String path) {
 
     private Process start(List<String> arguments) {
         try {
-            return new ProcessBuilder(Stream.concat(Stream.of(path), arguments.stream()).toList())
+            return new ProcessBuilder(Stream.of(LOW_PRIORITY, List.of(path), arguments).flatMap(List::stream).toList())
                     .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         } catch (IOException e) {
             throw BUSY.because("cannot start " + path, e);
         }
     }
 
-    private static void awaitExit(Process process) throws UnreadableFile {
-        while (process.isAlive()) {
+    private static void awaitExit(Process process, CompletableFuture<Void> feeding) throws UnreadableFile {
+        Optional<Duration> earlierTime = Optional.empty();
+        for (int check = 1; process.isAlive(); check++) {
+            if (check % CHECKS_UNTIL_HUNG == 0 && feeding.isDone()) {
+                Optional<Duration> time = new ProcessTree(process).processorTime();
+                if (time.isPresent() && time.equals(earlierTime)) {
+                    throw UnreadableFile.tooComplex();
+                }
+                earlierTime = time;
+            }
             if (FileUtils.sizeOfDirectory(FileUtils.getTempDirectory()) > MAX_SCRATCH_BYTES) {
                 throw UnreadableFile.tooComplex();
             }

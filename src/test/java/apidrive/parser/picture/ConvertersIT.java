@@ -72,6 +72,18 @@ class ConvertersIT {
                 .isInstanceOf(UnreadableFile.class);
     }
 
+    @Test
+    void a_program_has_a_low_priority_and_the_file_is_blamed_if_it_hangs() throws IOException {
+        Path niceness = folder.resolve("niceness");
+        Path program = Files.writeString(folder.resolve("hang"), "#!/bin/sh\nnice > " + niceness + "\nsleep 300\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+
+        assertThatThrownBy(() -> PARSERS.run(ThumbnailTask.class, PictureFormat.OTHER_VIDEO + " 96 " + program,
+                FileSource.of(new byte[1]))).isInstanceOf(UnreadableFile.class);
+
+        assertThat(Files.readString(niceness).strip()).asInt().isGreaterThanOrEqualTo(10);
+    }
+
     /** Runs a command whose last word names the file that it makes. */
     private byte[] make(String command) throws IOException, InterruptedException {
         Files.write(folder.resolve("halves.png"), Pictures.of("png", 256, 128));
