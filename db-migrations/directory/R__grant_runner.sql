@@ -20,7 +20,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.provider, directory.provider_l
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ldap_run TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.second_factor, directory.mail_status TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
-GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows(), directory.rebuild_word_index() TO "${runner}";
+GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows(), directory.rebuild_word_index(),
+      directory.rebuild_name_index() TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, directory.entry, directory.version,
       directory.content, directory.right, directory.share, directory.trash, directory.tag, directory.entry_tag TO

@@ -35,7 +35,8 @@ public final class Fold {
 
     private static final String IF_WAITING =
             "SELECT space FROM directory.space WHERE name = ? AND directory.has_waiting_rows(space)";
-    private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
+    private static final String TRY_LOCK =
+            "SELECT %s AND pg_try_advisory_xact_lock(%d, ?)".formatted(NameIndex.MAY_UPDATE, LOCK_CLASS);
     private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
     private static final String WAITING = """
             SELECT number, entry, is_folder, action FROM directory.change
@@ -122,7 +123,7 @@ public final class Fold {
         return false;
     }
 
-    /** Returns empty if another fold of the space is running. */
+    /** Returns empty if another fold of the space is running, or a rebuild of the index of names. */
     private static Optional<Boolean> tryRun(Connection connection, int space) throws SQLException {
         if (!Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), space).orElseThrow()) {
             return Optional.empty();

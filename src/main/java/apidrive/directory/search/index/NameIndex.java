@@ -20,6 +20,10 @@ public final class NameIndex {
     private static final int BATCH = 1_000;  // names in memory at a time: at most a few MB
     /** As long as the longest key. Normalizing can make a name 18 times as long. */
     private static final int MAX_LENGTH = 1_024;
+    private static final int LOCK_CLASS = 0x6e616d65;  // any number that no other advisory lock uses
+    private static final String PAUSE = "SELECT pg_advisory_xact_lock(%d, 0)".formatted(LOCK_CLASS);
+    /** SQL that is false if {@link #update} would wait for a rebuild. Otherwise a rebuild waits for the commit. */
+    public static final String MAY_UPDATE = "pg_try_advisory_xact_lock_shared(%d, 0)".formatted(LOCK_CLASS);
     private static final String LOAD = """
             SELECT found.entry, parent, key, lower(media_type), modified_by,
                    (SELECT size FROM directory.content WHERE space = found.space AND content = current.content),
@@ -70,6 +74,11 @@ public final class NameIndex {
             Sql.run(connection, DELETE, space, connection.createArrayOf("bigint", deleted.toArray()));
             TextQueue.add(connection, space, ids);
         }
+    }
+
+    /** Makes {@link #MAY_UPDATE} false until the transaction ends. */
+    static void pauseUpdates(Connection connection) throws SQLException {
+        Sql.run(connection, PAUSE);
     }
 
     private static void save(Connection connection, int space, List<Row> rows) throws SQLException {

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds the index of words when it is much larger than its documents need. A GIN index never deletes a key, not
- * even in VACUUM (PostgreSQL's src/backend/access/gin/README), so it would keep every word that any document ever had.
- * Searches in contents wait during a rebuild: only the table's owner could run REINDEX CONCURRENTLY.
+ * Rebuilds the index of words, or that of names, when it is much larger than its rows need. A GIN index never deletes a
+ * key, not even in VACUUM (PostgreSQL's src/backend/access/gin/README), and keeps a whole page for one that was
+ * frequent. Its table is locked during a rebuild: only the owner could run REINDEX CONCURRENTLY.
  */
 public final class WordIndexJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(WordIndexJob.class);
@@ -21,14 +21,23 @@ public final class WordIndexJob implements Job {
     private static final Duration MAX_REBUILD = Duration.ofHours(6);
     private static final int REST_FACTOR = 10;  // so searches can run for nine tenths of the time
     /** A new index has about twice the counted bytes if all words differ, and two pages if there are none. */
-    private static final String IS_BLOATED = """
+    private static final String WORDS_ARE_BLOATED = """
             SELECT pg_relation_size('directory.text_file_by_word')
                    > CASE WHEN sum(bytes) > 0 THEN 4 * sum(bytes) + pg_size_bytes('16 MB')
                           ELSE 2 * current_setting('block_size')::integer END
               FROM directory.text_space""";
-    private static final String REBUILD = "SELECT directory.rebuild_word_index()";
+    /** NULL without pg_trgm. */
+    private static final String NAMES_BYTES =
+            "SELECT pg_relation_size(to_regclass('directory.search_name_by_trigram'))";
+    /** With usual names, a new index is smaller than its table. */
+    private static final String NAMES_ARE_BLOATED = NAMES_BYTES
+            + " > GREATEST(4 * pg_table_size('directory.search_name'), 2 * ?) + pg_size_bytes('16 MB')";
+    private static final String REBUILD_WORDS = "SELECT directory.rebuild_word_index()";
+    private static final String REBUILD_NAMES = "SELECT directory.rebuild_name_index()";
 
     private final Database database;
+    /** After the last rebuild. Random names need a large index, and must not cause one rebuild after another. */
+    private volatile long namesBytes;
 
     public WordIndexJob(Database database) {
         this.database = database;
@@ -41,20 +50,33 @@ public final class WordIndexJob implements Job {
 
     @Override
     public String description() {
-        return "Rebuilds the index for search in contents, when the words of deleted documents take most of it";
+        return "Rebuilds the indexes for search, when the names or words of deleted files take most of them";
     }
 
     @Override
     public Duration step(Instant now) {
-        if (!database.first(IS_BLOATED, row -> row.getBoolean(1)).orElseThrow()) {
-            return INTERVAL;
+        if (database.first(NAMES_ARE_BLOATED, row -> row.getBoolean(1), namesBytes).orElseThrow()) {
+            LOG.info("rebuilding the index of names; searches and change feeds wait");
+            Duration rest = rebuild(connection -> {
+                NameIndex.pauseUpdates(connection);
+                return Sql.exists(connection, REBUILD_NAMES);
+            });
+            namesBytes = database.first(NAMES_BYTES, row -> row.getLong(1)).orElseThrow();
+            return rest;
         }
-        LOG.info("rebuilding the index of words; searches in contents wait");
+        if (database.first(WORDS_ARE_BLOATED, row -> row.getBoolean(1)).orElseThrow()) {
+            LOG.info("rebuilding the index of words; searches in contents wait");
+            return rebuild(connection -> Sql.exists(connection, REBUILD_WORDS));
+        }
+        return INTERVAL;
+    }
+
+    /** Returns the time until the next step. */
+    private Duration rebuild(Database.Work<Boolean> work) {
         long start = System.nanoTime();
-        database.inTransaction(connection ->
-                TimeLimit.extend(connection, MAX_REBUILD, same -> Sql.first(same, REBUILD, row -> true)));
+        database.inTransaction(connection -> TimeLimit.extend(connection, MAX_REBUILD, work));
         Duration took = Duration.ofNanos(System.nanoTime() - start);
-        LOG.info("rebuilt the index of words took_ms={}", took.toMillis());
+        LOG.info("rebuilt the index took_ms={}", took.toMillis());
         return INTERVAL.plus(took.multipliedBy(REST_FACTOR));
     }
 }
