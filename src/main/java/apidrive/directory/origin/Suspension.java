@@ -82,8 +82,7 @@ public final class Suspension {
      */
     public static void ofAccount(Connection connection, UUID account, boolean isAddressProven) throws SQLException {
         suspend(connection, MARK_ALL, account, isAddressProven);
-        Sql.run(connection, END_SESSIONS, account);
-        Sql.run(connection, HAND_OVER, account);
+        finish(connection, account);
     }
 
     /**
@@ -94,8 +93,7 @@ public final class Suspension {
     public static void ofCredential(Connection connection, UUID account, UUID credential, boolean mayAdminister)
             throws SQLException {
         suspend(connection, MARK_OF_CREDENTIAL, account, credential, mayAdminister);
-        Sql.run(connection, END_SESSIONS, account);
-        Sql.run(connection, HAND_OVER, account);
+        finish(connection, account);
     }
 
     /**
@@ -126,13 +124,18 @@ public final class Suspension {
     /** Suspends what an administrator has set up with the rights that it has lost at the reset of a sponsor. */
     static void ofAppointee(Connection connection, UUID appointee) throws SQLException {
         suspend(connection, MARK_UNMANAGED, appointee);
-        Sql.run(connection, END_SESSIONS, appointee);
-        Sql.run(connection, HAND_OVER, appointee);
+        finish(connection, appointee);
     }
 
     /** Suspends the things whose origins the statement {@code mark} marks, and returns as {@code number, kind}. */
     static void suspend(Connection connection, String mark, Object... values) throws SQLException {
         ofFormerMembers(connection, apply(connection, mark, values));
+    }
+
+    /** Ends the sessions from the account's tokens and links, and lets others review what it no longer manages. */
+    private static void finish(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, END_SESSIONS, account);
+        Sql.run(connection, HAND_OVER, account);
     }
 
     /** Also suspends the members that these have added. No recursion: an intruder chooses the length of that chain. */
