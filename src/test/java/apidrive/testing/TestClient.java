@@ -198,6 +198,13 @@ public final class TestClient {
         return get(path).text();
     }
 
+    /** Returns the value of the first metric whose line begins with {@code series}; NaN if there is none. */
+    public double metric(String series) {
+        return read("/metrics").lines().filter(line -> line.startsWith(series))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).findFirst()
+                .orElse(Double.NaN);
+    }
+
     /** Sends a PUT, and returns the status. */
     public int write(String path, String text) {
         return put(path, text).status();

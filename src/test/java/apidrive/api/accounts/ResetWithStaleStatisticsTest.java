@@ -49,9 +49,14 @@ class ResetWithStaleStatisticsTest {
             String link = createLink(intruder, "robbed/file");
             node.directory().execute(COPY_LINK);
 
-            assertThat(CompletableFuture.supplyAsync(
-                    () -> operator.ok("POST", "/api/admin/accounts/robbed/password-link?lockOut=true")))
-                    .succeedsWithin(Duration.ofSeconds(30));
+            CompletableFuture<?> lockOut = CompletableFuture.supplyAsync(
+                    () -> operator.ok("POST", "/api/admin/accounts/robbed/password-link?lockOut=true"));
+            try {
+                assertThat(lockOut).succeedsWithin(Duration.ofSeconds(30));
+            } catch (AssertionError e) {
+                node.directory().refuseConnections();  // ends the statement, for which closing the node would wait
+                throw e;
+            }
 
             TestClient.of(node).get(link).is(404);
         }

@@ -54,9 +54,7 @@ class DirectoryAwayTest {
     }
 
     private static double accessChecks() {
-        return TestClient.of(node).read("/metrics").lines()
-                .filter(line -> line.startsWith("apidrive_job_steps_total{job=\"access-check\"}"))
-                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).sum();
+        return TestClient.of(node).metric("apidrive_job_steps_total{job=\"access-check\"}");
     }
 
     @AfterAll

@@ -73,7 +73,7 @@ class ReplicationMetricsIT {
                 + "is_this_node"))
                 .as("chunks that were stored with copies=1").containsExactly(Long.toString(alone));
         awaitMetric("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
-        assertThat(metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
+        assertThat(TestClient.of(one).metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
     }
 
     private static void allPartitionsAreCompleteAfterSync() throws SQLException {
@@ -145,12 +145,7 @@ class ReplicationMetricsIT {
 
     /** Waits for the value, because a series disappears briefly during an update. */
     private static void awaitMetric(String series, double value) {
-        soon(() -> assertThat(metric(series)).isEqualTo(value));
-    }
-
-    private static double metric(String series) {
-        return metrics().stream().filter(line -> line.startsWith(series)).mapToDouble(line ->
-                Double.parseDouble(line.substring(line.lastIndexOf(' ')))).findFirst().orElse(Double.NaN);
+        soon(() -> assertThat(TestClient.of(one).metric(series)).isEqualTo(value));
     }
 
     private static List<String> metrics() {

@@ -359,7 +359,7 @@ class ObjectTest {
 
         assertThat(web.get(PATH + "/" + root).bytes()).isEqualTo(DATA);
         assertThat(node.database().number("SELECT count(*) FROM apidrive.object")).isEqualTo(before);
-        Awaitility.await().untilAsserted(() -> assertThat(metric("apidrive_object_uploads")).isZero());
+        Awaitility.await().untilAsserted(() -> assertThat(web.metric("apidrive_object_uploads ")).isZero());
     }
 
     @Test
@@ -369,20 +369,15 @@ class ObjectTest {
             socket.getOutputStream().write(("GET " + PATH + "/" + large + " HTTP/1.1\r\nHost: x\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().readNBytes(100_000)).hasSize(100_000);
-            assertThat(metric("apidrive_object_downloads")).isPositive();
+            assertThat(web.metric("apidrive_object_downloads ")).isPositive();
         }
-        Awaitility.await().untilAsserted(() -> assertThat(metric("apidrive_object_downloads")).isZero());
+        Awaitility.await().untilAsserted(() -> assertThat(web.metric("apidrive_object_downloads ")).isZero());
     }
 
     @Test
     void refuses_partial_and_malformed_uploads() {
         assertThat(web.put(PATH, new byte[3], "Content-Range", "bytes 3-5/6").problem()).isEqualTo("malformed");
         assertThat(web.put(PATH + "?copies=9", new byte[3]).problem()).isEqualTo("malformed");
-    }
-
-    private static double metric(String name) {
-        return web.get("/metrics").text().lines().filter(line -> line.startsWith(name + " "))
-                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).findFirst().orElseThrow();
     }
 
     private static String sha(String algorithm, byte[] data) {
