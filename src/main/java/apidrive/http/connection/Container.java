@@ -12,7 +12,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -55,6 +57,11 @@ final class Container {
                     coyote.http11.Http11Processor#outputBuffer coyote.http11.Http11Processor#request
                     coyote.http11.Http11OutputBuffer#ackSent coyote.Request#expectation
                     tomcat.util.net.SocketWrapperBase#write tomcat.util.net.SocketWrapperBase#flush""");
+    private static final Map<MemberName, Method> METHODS = new ConcurrentHashMap<>();
+    private static final Map<MemberName, Field> FIELDS = new ConcurrentHashMap<>();
+
+    private record MemberName(Class<?> type, String name) {
+    }
 
     private Container() {
     }
@@ -86,13 +93,14 @@ final class Container {
      * as the largest one, because the Servlet API lists them in quadratic time, and this runs before any queue.
      */
     static long heapBytes(HttpServletRequest request, HttpServletResponse response) {
-        if (countFields(request, response) > MAX_MEASURED_FIELDS) {
+        Optional<List<String>> names = fewHeaderNames(request, response);
+        if (names.isEmpty()) {
             return HeaderMemory.bytes(HeaderMemory.MAX_CHARACTERS, HeaderMemory.MAX_ITEMS);
         }
         String query = Objects.requireNonNullElse(request.getQueryString(), "");
         long bytes = HeaderMemory.bytes(request.getRequestURI().length() + query.length(),
                 HeaderMemory.itemsOfUrl(query));
-        for (String name : Collections.list(request.getHeaderNames())) {
+        for (String name : names.get()) {
             for (String value : Collections.list(request.getHeaders(name))) {
                 bytes += HeaderMemory.bytes(name.length() + value.length(), HeaderMemory.itemsOfField(name, value));
             }
@@ -100,16 +108,20 @@ final class Container {
         return Math.max(HeaderMemory.CONNECTION_BYTES, bytes);
     }
 
-    /** In Tomcat, even the list of names takes quadratic time. Elsewhere, fields of the same name count once. */
-    private static int countFields(HttpServletRequest request, HttpServletResponse response) {
+    /** Returns empty if there are many. Tomcat is asked for their number first: even its list takes quadratic time. */
+    private static Optional<List<String>> fewHeaderNames(HttpServletRequest request, HttpServletResponse response) {
         if (isTomcat(response)) {
             try {
-                return (Integer) call(call(call(coyoteResponse(response), "getRequest"), "getMimeHeaders"), "size");
+                Object fields = call(call(coyoteResponse(response), "getRequest"), "getMimeHeaders");
+                if ((Integer) call(fields, "size") > MAX_MEASURED_FIELDS) {
+                    return Optional.empty();
+                }
             } catch (ReflectiveOperationException e) {
                 LOG.debug("Tomcat does not show the number of header fields", e);
             }
         }
-        return Collections.list(request.getHeaderNames()).size();
+        List<String> names = Collections.list(request.getHeaderNames());
+        return names.size() > MAX_MEASURED_FIELDS ? Optional.empty() : Optional.of(names);
     }
 
     /** Returns one sentence for each function that does not work with these classes of Tomcat. */
@@ -241,14 +253,26 @@ final class Container {
     }
 
     private static Object call(Object owner, String method) throws ReflectiveOperationException {
-        return owner.getClass().getMethod(method).invoke(owner);
+        MemberName key = new MemberName(owner.getClass(), method);
+        if (!METHODS.containsKey(key)) {
+            METHODS.put(key, key.type().getMethod(method));
+        }
+        return METHODS.get(key).invoke(owner);
     }
 
     private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+        MemberName key = new MemberName(owner.getClass(), name);
+        if (!FIELDS.containsKey(key)) {
+            FIELDS.put(key, findField(key.type(), name));
+        }
+        return FIELDS.get(key).get(owner);
+    }
+
+    private static Field findField(Class<?> owner, String name) throws NoSuchFieldException {
+        for (Class<?> type = owner; type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name) && field.trySetAccessible()) {
-                    return field.get(owner);
+                    return field;
                 }
             }
         }
