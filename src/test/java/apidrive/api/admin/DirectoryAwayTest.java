@@ -45,7 +45,7 @@ class DirectoryAwayTest {
         assertThat(revokedWriter.get("/api/drive/slots").status()).isEqualTo(200);
         earlierAdmin.delete("tokens/" + earlierAdmin.get("tokens").documents().stream()
                 .reduce((one, later) -> later).orElseThrow().text("Id").orElseThrow()).is(204);
-        double checks = accessChecks();
+        double checks = Awaitility.await().until(DirectoryAwayTest::accessChecks, Double::isFinite);
         Awaitility.await().until(() -> accessChecks() >= checks + 2);  // the first may have begun earlier
         idleWriter = writer();
 
