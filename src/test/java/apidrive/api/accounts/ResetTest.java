@@ -24,7 +24,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +50,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.Sessions;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
@@ -558,16 +558,12 @@ class ResetTest {
         String name = "queued-" + way;
         String path = "/api/admin/accounts/" + name;
         TestClient thief = inviteAdministrator(name);
-        CompletableFuture<Document> lockOut;
         CompletableFuture<Integer> late;
 
-        database.update("UPDATE directory.session SET used_at = now() - interval '2 minutes' WHERE name = ?", name);
-
-        try (Connection lock = database.owner().getConnection()) {
-            lock.setAutoCommit(false);
-            Sql.run(lock, "SELECT FROM directory.account WHERE name = ? FOR UPDATE", name);
-            Savepoint authenticated = lock.setSavepoint();  // the request then waits to record the use of its session
-            Sql.run(lock, "SELECT FROM directory.session WHERE name = ? FOR UPDATE", name);
+        // Stands for a reset that gets the lock between the request's authentication and its transaction.
+        try (Connection reset = database.owner().getConnection()) {
+            reset.setAutoCommit(false);
+            Sessions.signOutAll(reset, Accounts.lock(reset, name).id(), Optional.empty());
             late = database.startWaiting(1, () -> switch (way) {
                 case "disable" -> thief.json("PUT", path, "IsDisabled", true).status();
                 case "demote" -> thief.json("PUT", path, "IsAdministrator", false).status();
@@ -576,14 +572,11 @@ class ResetTest {
                         .status("POST", "/api/drive/upload");
                 default -> thief.json("PUT", "/api/admin/spaces/" + name, "Quota", 0).status();
             });
-            lockOut = database.startWaiting(2, () -> admin.ok("POST", path + "/password-link?lockOut=true"));
-            lock.rollback(authenticated);
-            await().until(() -> database.lockWaiters() >= 2);
-            lock.rollback();
+            reset.commit();
         }
 
         assertThat(late.join()).isEqualTo(401);
-        use(tokenOf(lockOut.join())).get("/api/admin/accounts").is(200);
+        reset(name).get("/api/admin/accounts").is(200);
     }
 
     @Test
