@@ -31,7 +31,7 @@ record ConverterProgram(String path) {
             .filter(nice -> Files.isExecutable(Path.of(nice))).limit(1).toList();
     private static final long MAX_SCRATCH_BYTES = 96 << 20;  // one HEIC file can hold thousands of pictures
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
-    /** A program hangs if it has all its input, and uses no processor time between that many checks: 15 seconds. */
+    /** A program hangs if it has all its input, and uses no processor time between two looks, 15 seconds apart. */
     private static final int CHECKS_UNTIL_HUNG = 750;
     private static final Executor NEW_THREAD = task -> Threads.start("pipe", task);
 
