@@ -68,7 +68,7 @@ final class AccessFreeze {
                 .formatted(LOCK_CLASS, account, administers, ALL_ADMINISTRATORS);
     }
 
-    /** Returns the row. Throws BUSY if its client is frozen; that may keep its access if the transaction fails. */
+    /** Returns the row. Throws BUSY if its client is frozen: not UNAUTHENTICATED, because the reset may fail. */
     static ResultSet check(ResultSet row) throws SQLException {
         if (row.getBoolean("is_frozen")) {
             throw BUSY.because("your access is paused while an account is reset or disabled; try again", RETRY);

@@ -25,7 +25,7 @@ import apidrive.directory.secret.TokenText;
 
 /**
  * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored; only
- * {@link AccessKeys} also stores encrypted secrets. Checking a secret throws BUSY during a reset. Thread-safe.
+ * {@link AccessKeys} also stores encrypted secrets. Finding one throws BUSY during its reset. Thread-safe.
  */
 public final class Credentials {
     private static final int MAX_PER_ACCOUNT = 200;
@@ -143,7 +143,7 @@ public final class Credentials {
 
     /** Returns a credential without checking a secret; empty if it is unknown, has ended, or is disabled. */
     public Optional<Credential> find(UUID id) {
-        return database.first(BY_ID, Credentials::credential, id);
+        return database.first(BY_ID, row -> credential(AccessFreeze.check(row)), id);
     }
 
     /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */

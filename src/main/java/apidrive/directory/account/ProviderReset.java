@@ -30,14 +30,15 @@ public record ProviderReset(Database database) {
      * minutes.
      */
     public Sessions.Opened endEverything(Identity identity, Sessions.Device device) {
+        // Before the freeze, or an old stolen session could keep the owner out with resets that fail.
+        SignIn signIn = database.first(RECENT_PROVIDER,
+                row -> new SignIn(row.getString(1), Instants.instant(row, "ends_at")),
+                identity.requireSession(), Sessions.RECENT_SIGN_IN.toString())
+                .orElseThrow(() -> FORBIDDEN.because("sign in again with single sign-on first"));
         PriorityTransaction transaction = new PriorityTransaction(database, identity);
         return transaction.callOwnReset(identity.name(), Optional.empty(), connection -> {
             Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.requireSession());
-            SignIn signIn = Sql.first(connection, RECENT_PROVIDER,
-                    row -> new SignIn(row.getString(1), Instants.instant(row, "ends_at")),
-                    identity.requireSession(), Sessions.RECENT_SIGN_IN.toString())
-                    .orElseThrow(() -> FORBIDDEN.because("sign in again with single sign-on first"));
             new Revocation(connection, account.id(), Optional.empty(), Optional.of(signIn.provider()))
                     .endEverything(false);
             Audit.Actor actor = Audit.Actor.of(account, device.client());

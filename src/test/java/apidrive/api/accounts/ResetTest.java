@@ -563,7 +563,7 @@ class ResetTest {
         // Stands for a reset that gets the lock between the request's authentication and its transaction.
         try (Connection reset = database.owner().getConnection()) {
             reset.setAutoCommit(false);
-            Sessions.signOutAll(reset, Accounts.lock(reset, name).id(), Optional.empty());
+            Sessions.signOutAll(reset, Accounts.lockForRevocation(reset, name).id(), Optional.empty());
             late = database.startWaiting(1, () -> switch (way) {
                 case "disable" -> thief.json("PUT", path, "IsDisabled", true).status();
                 case "demote" -> thief.json("PUT", path, "IsAdministrator", false).status();

@@ -8,8 +8,10 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.jwt;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static apidrive.testing.TestFiles.share;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +102,18 @@ class SlowResetTest {
             last.get(ACCOUNTS).is(503);
             spared.forEach(client -> client.get(SESSION).is(200));
         }).ok();
+    }
+
+    @Test
+    void a_reset_that_is_not_allowed_is_refused_before_it_waits() {
+        TestClient thief = invite(operator, "old-session");
+
+        new Database(node.directory().owner()).run(delay -> {
+            Accounts.lock(delay, "old-session");
+
+            assertThat(CompletableFuture.supplyAsync(() -> thief.status("POST", "/api/drive/sign-on/reset")))
+                    .succeedsWithin(Duration.ofSeconds(30)).isEqualTo(403);
+        });
     }
 
     /** Runs the checks while a reset waits for the row of this account, and returns its answer. */
