@@ -68,7 +68,7 @@ public final class SignOnResource {
         Provider provider = flow.provider();
         Person person = flow.complete(provider, body, request).person();
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        Account account = accounts.admit(provider, person, device.client());
+        Account account = accounts.admit(provider, person, device.client(), flow.beganAt(request));
         Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device, flow.beganAt(request));
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))

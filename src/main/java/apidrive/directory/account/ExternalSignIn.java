@@ -12,6 +12,8 @@ import java.util.UUID;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 
 /**
  * The steps of a sign-in for which a cloud or an identity provider, not a stored password, proves who the client is.
@@ -100,6 +102,7 @@ public final class ExternalSignIn {
                 displayName.orElse(old.displayName()), address, address, old.id(), old.id()).orElseThrow();
         if (!stored.equals(old.email())) {
             Sql.run(connection, MARK_EMAIL, old.id());
+            Origins.delete(connection, Origins.Target.of(OriginKind.EMAIL, old.id()));  // that of the old address
         }
         if (old.email().isPresent() && !stored.equals(old.email())) {
             Accounts.deleteLinks(connection, old.id());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
@@ -77,6 +78,17 @@ public final class ProviderAccounts {
             throw FORBIDDEN.because("this account is disabled");
         }
         return account;
+    }
+
+    /** Admits a person whose sign-in began earlier, as in {@link #open}. If a reset came since, nothing changes. */
+    public Account admit(Provider provider, Person person, String client, Instant beganAt) {
+        database.run(connection -> {
+            Optional<String> name = Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account);
+            if (name.isPresent()) {
+                ExternalSignIn.requireNoResetSince(connection, Accounts.get(connection, name.get()), beganAt);
+            }
+        });
+        return admit(provider, person, client);
     }
 
     private static Optional<Account> admit(Connection connection, ProviderRow provider, Person person, String client)

@@ -529,7 +529,8 @@ class ProviderAccountsTest {
             Spaces.stopChanges(holder, "wanda");
             CompletableFuture<?> use = database.startWaiting(1,
                     () -> passwords.useLink(link, "ladder violet quarry mint", Optional.empty(), BROWSER));
-            CompletableFuture<?> reset = database.startWaiting(2, () -> passwords.links().create("victim", true, root));
+            CompletableFuture<?> reset =
+                    database.startWaiting(2, () -> passwords.links().create("victim", true, root));
             holder.rollback(linkIsChecked);
             use.join();
             return reset;
@@ -827,11 +828,37 @@ class ProviderAccountsTest {
         linkThief("boss", localAdministrator("victim", OPERATOR));
         database.execute("""
                 INSERT INTO directory.store (store, space, name, kind, zone, allows_sign_in)
-                SELECT gen_random_uuid(), space, 'box', 'box', 'box', true FROM directory.space WHERE name = 'boss'""");
+                SELECT gen_random_uuid(), space, 'box', 'box', 'box', true
+                  FROM directory.space WHERE name = 'boss'""");
 
         passwords.links().create("victim", true, root);
 
         assertThat(database.number("SELECT count(*) FROM directory.store WHERE allows_sign_in")).isZero();
+    }
+
+    @Test
+    void keeping_a_review_does_not_send_reset_links_to_an_address_from_a_provider() {
+        Audit.Actor boss = localAdministrator("boss", OPERATOR);
+        accounts.setEmail("boss", Optional.of("boss@example.org"), boss);
+        linkThief("boss", localAdministrator("victim", OPERATOR));
+        passwords.links().create("victim", true, root);
+        providers.save(PROVIDER, root);
+
+        new Reviews(runner, null).keep(Optional.empty(), true, actor(openSession(admit("thief", "honest"))));
+
+        assertThat(accounts.findByResetEmail("thief@example.org")).isEmpty();
+    }
+
+    @Test
+    void an_answer_from_before_a_reset_changes_no_rights() {
+        admit("1", "ada");
+        Instant beganAt = providers.now();
+        passwords.links().create("ada", true, root);
+
+        assertThatThrownBy(() -> people.admit(PROVIDER, person("1", "ada", "admins"), CLIENT, beganAt))
+                .hasMessageContaining("was reset");
+
+        assertThat(accounts.get("ada").isAdministrator()).isFalse();
     }
 
     private Sessions.Opened linkThief(String account, Audit.Actor actor) {
