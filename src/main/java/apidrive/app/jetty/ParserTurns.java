@@ -49,7 +49,7 @@ final class ParserTurns {
     }
 
     /**
-     * Returns the value of {@code SlowClientFilter.END_PARSING} for the request that has just been parsed. If its route
+     * Returns the value of {@code SlowClientFilter.END_PARSING} for the request that was just parsed. If its route
      * ends on Jetty's thread, Jetty reads the next request without a turn. The route of that request must move to
      * another thread, or a client could pipeline requests for ever.
      */

@@ -93,7 +93,7 @@ public final class Exposures {
               FROM directory.exposure JOIN directory.account USING (account)
              WHERE sponsor = ? AND NOT is_administrator AND credential.account = exposure.account
                AND credential.created_at >= since AND administers AND kind <> 'password'""";
-    /** The password link that an administrator has created for their own account has no origin. */
+    /** Mailed links have no origin, and nor has an administrator's password link for their own account. */
     private static final String END_OWN_LINKS = """
             DELETE FROM directory.credential USING directory.exposure
              WHERE sponsor = ? AND credential.account = exposure.account AND credential.created_at >= since
@@ -123,8 +123,8 @@ public final class Exposures {
     }
 
     /**
-     * Records that an administrator has unlinked an account. Ends the access that came through the link if its creator
-     * has been reset or deleted since; the session of the actor stays.
+     * Records that an administrator has unlinked an account. Ends the access through that link if its creator,
+     * or a sponsor, has since been reset or deleted, or has suspended a credential. The actor's session stays.
      */
     public static void recordUnlink(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
         end(connection, TAKE_OF_LINK, account, actor);

@@ -85,7 +85,7 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
         Audit.recordSuccess(connection, actor, action, kind.text() + " " + subject);
     }
 
-    /** Makes a reset of the actor's account suspend the provider, and leaves the provider in any review. */
+    /** Makes a reset of the actor's account suspend the provider. Its origin, and so its review, stay. */
     void addSponsor(Connection connection, Audit.Actor actor) throws SQLException {
         Sql.run(connection, ADD_SPONSOR, id, Origins.lockAccount(connection, actor).orElse(null));
     }

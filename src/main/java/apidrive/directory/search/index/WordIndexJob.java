@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds the index of words, or that of names, when it is much larger than its rows need. A GIN index never deletes a
+ * Rebuilds the index of words or of names when it is much larger than its rows need. A GIN index never deletes a
  * key, not even in VACUUM (PostgreSQL's src/backend/access/gin/README), and keeps a whole page for one that was
  * frequent. Its table is locked during a rebuild: only the owner could run REINDEX CONCURRENTLY.
  */
