@@ -56,6 +56,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private volatile int items;
     private volatile int trailerBytes;
     private volatile int bufferBytes;
+    private volatile boolean isInHandshake;
     private volatile boolean isEvicted;
     private volatile boolean hasWriteFailed;
 
@@ -66,12 +67,22 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
         this.address = addressOf(endPoint);
         this.turns = new ParserTurns(parsers, address);
         this.socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
+        this.isInHandshake = socket != endPoint;
     }
 
     /** Returns the IPv4 address or IPv6 /56 of the client; empty if the connection has ended. */
     static String addressOf(EndPoint endPoint) {
         return endPoint.getRemoteSocketAddress() instanceof InetSocketAddress client
                 ? ClientNetwork.site(client.getAddress()) : "";
+    }
+
+    /** Whether the connection has TLS, and {@link #endHandshake} has not been called. */
+    boolean isInHandshake() {
+        return isInHandshake;
+    }
+
+    void endHandshake() {
+        isInHandshake = false;
     }
 
     /** Counts heap that the TLS layer holds for this connection; a negative number frees it. */
@@ -119,7 +130,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
     @Override
     public void onFillable() {
-        if (socket.getConnection() instanceof TlsConnection tls && !tls.isEstablished()) {
+        if (isInHandshake) {
             readRequests();  // a handshake has waited in its own queue
         } else {
             turns.run(this::readRequests, getExecutor());

@@ -52,7 +52,6 @@ final class TlsConnection extends SslConnection {
     private final AtomicLong handshakeHeap = new AtomicLong();
     private final AtomicLong emptyRecords = new AtomicLong();
     private volatile FairQueue.Ticket latestTicket;
-    private volatile boolean isEstablished;
     private volatile boolean hasInput;
 
     TlsConnection(Connector connector, SslContextFactory tls, EndPoint socket, SSLEngine engine, FairQueue queue) {
@@ -67,20 +66,16 @@ final class TlsConnection extends SslConnection {
                     session.invalidate();
                     throw refuse("too many signature algorithms");
                 }
-                isEstablished = true;
+                http().endHandshake();
                 countHandshakeHeap(-Math.min(handshakeHeap.get(), USUAL_HANDSHAKE_HEAP));
                 leaveQueue();  // this thread may go on with the first request
             }
         });
     }
 
-    boolean isEstablished() {
-        return isEstablished;
-    }
-
     @Override
     public void onFillable() {
-        if (isEstablished) {
+        if (!http().isInHandshake()) {
             super.onFillable();
             return;
         }
