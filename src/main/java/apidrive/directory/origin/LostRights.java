@@ -28,8 +28,8 @@ public final class LostRights {
     private static final String OUTLIVES = """
             (origin.kind = 'role' OR origin.saved -> 'IsWidened' IS NOT NULL OR EXISTS (
                 SELECT FROM directory.share JOIN directory.space USING (space) JOIN directory.account USING (account)
-                 WHERE (share.space, share.id) = (origin.space, origin.share) AND is_group AND creator IS NOT NULL))
-            """;
+                 WHERE %s AND is_group AND creator IS NOT NULL))
+            """.formatted(Origins.IS_OF_SHARE);
     private static final String MARK_LOST = MARK.formatted(IS_LOST + "AND NOT " + OUTLIVES);
     /** A member that leaves is no longer in the review, so what it has set up takes its place there. */
     private static final String MARK_UNREVIEWED = MARK.formatted("""
@@ -51,6 +51,9 @@ public final class LostRights {
     /** Whether a thing is or was in the space of the lost role; a parameter of NULL stands for all spaces. */
     private static final String IS_IN_SPACE =
             "COALESCE(?::integer, origin.space) IN (origin.space, origin.first_space)";
+    /** With stale statistics, the planner would otherwise compare each origin with all of its space or account. */
+    private static final String OF_SAME_THING =
+            "(SELECT * FROM directory.origin AS other WHERE other.target = origin.target OFFSET 0)";
     private static final String INHERIT = """
             INSERT INTO directory.origin (kind, target, space, account, credential, actor, client, needs_review,
                                           credential_kind, credential_name, created_at, saved, first_space)
@@ -71,12 +74,11 @@ public final class LostRights {
                    AS inherited (new_kind)
              WHERE me.account = ? AND NOT needs_review AND heir.account <> target
                AND %s AND %s AND NOT %s AND NOT EXISTS (
-                   SELECT FROM directory.origin AS same
-                    WHERE (same.kind, same.target, same.space, same.account)
-                          = (new_kind, origin.target, origin.space, heir.account)
+                   SELECT FROM %s AS same
+                    WHERE (same.kind, same.space, same.account) = (new_kind, origin.space, heir.account)
                       AND (origin.first_space IS NULL OR same.first_space = origin.first_space) AND %s)
              ORDER BY new_kind, target, space, heir.account, first_space, saved -> 'IsWidened' NULLS FIRST"""
-            .formatted(IS_IN_SPACE, OUTLIVES, Origins.MANAGES, COVERS);
+            .formatted(IS_IN_SPACE, OUTLIVES, Origins.MANAGES, OF_SAME_THING, COVERS);
     /**
      * A running reset of an heir sees no origin that it is just inheriting. This lock makes it wait, or waits for it.
      * It comes after the slow statements, because the heirs can set nothing up until the commit.
@@ -119,10 +121,8 @@ public final class LostRights {
                    created_at, saved
               FROM heir JOIN directory.origin USING (number)
              WHERE heir.account IS NOT NULL AND NOT EXISTS (
-                   SELECT FROM directory.origin AS same
-                    WHERE (same.target, same.space, same.account) = (origin.target, origin.space, heir.account)
-                      AND %s)
-             ORDER BY target, heir.account, saved -> 'IsWidened' NULLS FIRST""".formatted(COVERS);
+                   SELECT FROM %s AS same WHERE (same.space, same.account) = (origin.space, heir.account) AND %s)
+             ORDER BY target, heir.account, saved -> 'IsWidened' NULLS FIRST""".formatted(OF_SAME_THING, COVERS);
 
     private LostRights() {
     }

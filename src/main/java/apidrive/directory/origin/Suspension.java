@@ -36,10 +36,8 @@ public final class Suspension {
                  WHERE own.id = origin.credential AND own.account = me.account))""");
     /** A share stays with its creator, who could read the secret of its link again. That of a token has none. */
     static final String IS_LOST = """
-            NOT EXISTS (SELECT FROM directory.share
-                         WHERE (share.space, share.id) = (origin.space, origin.share) AND creator = me.account)
-            AND NOT
-            """ + Origins.MANAGES;
+            NOT EXISTS (SELECT FROM directory.share WHERE %s AND creator = me.account) AND NOT %s"""
+            .formatted(Origins.IS_OF_SHARE, Origins.MANAGES);
     private static final String MARK_IN_SPACE =
             MARK.formatted("? IN (origin.space, origin.first_space) AND NOT " + Origins.MANAGES);
     private static final String MARK_FOREIGN_SHARES = MARK.formatted("""
