@@ -65,7 +65,9 @@ class AccountsTest {
         assertThat(useLink(token, "short")).isEqualTo(400);
         assertThat(stranger.ok("POST", "/api/drive/password-link/check", "Token", token).members())
                 .containsEntry("Name", "ivy").containsEntry("IsInvitation", true);
-        assertThat(concurrently(4, number -> useLink(token, PASSWORD))).containsExactlyInAnyOrder(200, 401, 401, 401);
+        assertThat(concurrently(4, number -> useLink(token, PASSWORD))).containsOnlyOnce(200)
+                .isSubsetOf(200, 401, 503);  // 503 for one that arrives while the first sets the password
+        assertThat(useLink(token, PASSWORD)).isEqualTo(401);
         assertThat(stranger.session(signIn(stranger, " IVY", PASSWORD)).status("GET", "/api/admin/node"))
                 .isEqualTo(200);
     }
