@@ -27,6 +27,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Comparators;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class HandoffJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HandoffJob.class);
     private static final Duration INTERVAL = Duration.ofMinutes(5);
-    // while draining, or while copies are missing
+    // after a change, while draining, or while copies are missing
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PAGE = 512;
@@ -63,6 +64,7 @@ public final class HandoffJob implements Job {
     private List<IdPrefix> misplaced = List.of();
     private ChunkId after;
     private Instant due = Instant.MIN;
+    private Duration interval = SHORT_INTERVAL;
     private long unconfirmed;
     private boolean wasDraining;
     private volatile Drain drain = new Drain(0, false);
@@ -123,10 +125,13 @@ public final class HandoffJob implements Job {
         return IDLE;
     }
 
+    /** The interval starts short after a change, because writers that have not heard of it still send copies here. */
     private void begin(Instant now, boolean isDraining) {
+        interval = isDraining || placement != network.placement() ? SHORT_INTERVAL
+                : Comparators.min(interval.multipliedBy(2), INTERVAL);
         placement = network.placement();
         wasDraining = isDraining;
-        due = now.plus(isDraining ? SHORT_INTERVAL : INTERVAL);
+        due = now.plus(interval);
         unconfirmed = 0;
         after = ChunkId.LOWEST;
         Set<IdPrefix> partitions = new TreeSet<>();
