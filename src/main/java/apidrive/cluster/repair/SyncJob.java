@@ -73,6 +73,8 @@ public final class SyncJob implements Job {
     private final Map<NodeId, Comparison> comparisons = new HashMap<>();
     private Placement placement;
     private volatile Placement settled;  // the placement used by the last completed round
+    private volatile Placement confirmed;  // the same, from the second round on
+    private boolean isEarlyRound;
     private List<Summary> localSummaries = List.of();
     private Instant due = Instant.MIN;
     private long round;
@@ -126,6 +128,11 @@ public final class SyncJob implements Job {
         return settled == network.placement();
     }
 
+    /** Whether the round after {@link #SECOND_ROUND_DELAY} has ended too, so that no chunk was left out. */
+    public boolean hasEndedSecondRound() {
+        return confirmed == network.placement();
+    }
+
     /** Returns the latest comparison with each peer that was reachable when the most recent round began. */
     public synchronized Map<NodeId, Comparison> comparisons() {
         return Map.copyOf(comparisons);
@@ -172,7 +179,10 @@ public final class SyncJob implements Job {
             remainingPeers.addAll(order);
             peersInRound = order.size();
             Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS_PER_INTERVAL);
-            due = now.plus(isChanged ? SECOND_ROUND_DELAY : interval);
+            isEarlyRound = isChanged || isEarlyRound && !isDue;  // a requested round does not replace the second
+            if (isChanged || !isEarlyRound) {
+                due = now.plus(isChanged ? SECOND_ROUND_DELAY : interval);
+            }
             round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;
             leaseSyncRounds = Math.max(1, LEASE_SYNC_INTERVAL.dividedBy(interval));
             localSummaries = order.isEmpty() ? List.of()
@@ -180,7 +190,10 @@ public final class SyncJob implements Job {
                             now.minus(LocalReplicaStore.SETTLE_TIME));
         }
         Optional<NodeId> peer = Optional.ofNullable(remainingPeers.poll());
-        settled = peer.isEmpty() ? placement : settled;
+        if (peer.isEmpty()) {
+            settled = placement;
+            confirmed = isEarlyRound ? null : placement;
+        }
         return peer;
     }
 

@@ -14,11 +14,15 @@ import apidrive.common.wire.NodeId;
 
 /** Counts the copies of chunks from the database, the placement, and the last comparisons with other nodes. */
 public final class ReplicationStatusCollector {
+    /** Keeps the sum of all shares above zero, and is too small to change a sum that is above it anyway. */
+    private static final double UNKNOWN_SHARE = 1e-6;
+
     private final MemberClusterView network;
     private final ChunkCounts chunkCounts;
     private final SyncJob sync;
     private final int copies;
     private volatile ReplicationStatus last;
+    private volatile double share;
     private Placement current;
     private Instant placementChangedAt;
     private Optional<Instant> lastMissingAt = Optional.empty();
@@ -43,12 +47,15 @@ public final class ReplicationStatusCollector {
 
     /**
      * Counts the copies. When servers join or leave, chunks get new replicas, and only the next sync shows what these
-     * lack. Until then this returns the previous status, because a new count would find no missing copies.
+     * lack. Until then this returns the previous status, because a new count would find no missing copies. If copies
+     * were missing, the {@link #share} stays above zero until a count after the second round.
      */
     public synchronized ReplicationStatus collect(Instant now) {
+        boolean isUnknown = !sync.hasEndedSecondRound() && lacking.chunks() > 0;
         if (last == null || sync.isCurrent()) {
             last = count(now);
         }
+        share = Math.max(last.lacking(), isUnknown ? UNKNOWN_SHARE : 0);
         if (lacking(now).chunks() > 0) {
             lastMissingAt = Optional.of(now);
         } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.SECOND_ROUND_DELAY))) {
@@ -60,7 +67,7 @@ public final class ReplicationStatusCollector {
 
     /** Returns this node's share of the under-replicated chunks at the last count; 0 before the first. */
     public double share() {
-        return last == null ? 0 : last.lacking();
+        return share;
     }
 
     /** Whether the last count found a chunk with only one reachable copy. */

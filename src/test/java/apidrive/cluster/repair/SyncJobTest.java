@@ -50,6 +50,26 @@ class SyncJobTest {
         assertThat(listed).containsExactlyInAnyOrderElementsOf(network.ranking());
     }
 
+    @Test
+    void a_requested_round_does_not_replace_the_second_one() {
+        SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
+        runRound(sync, NOON);
+        sync.requestRound();
+        runRound(sync, NOON.plusSeconds(1));
+        assertThat(sync.isCurrent()).isTrue();
+        assertThat(sync.hasEndedSecondRound()).isFalse();
+
+        runRound(sync, NOON.plus(SyncJob.SECOND_ROUND_DELAY));
+
+        assertThat(sync.hasEndedSecondRound()).isTrue();
+    }
+
+    private void runRound(SyncJob sync, Instant now) {
+        for (int step = 0; step <= network.size; step++) {
+            sync.step(now);
+        }
+    }
+
     /** Runs a new job for some time. All summaries are equal, so only the lease comparison lists ids. */
     private void run(Instant from, Duration time) {
         SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
