@@ -67,6 +67,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 class WorstTreeIT {
     private static final String HEAP = "128m";
     private static final int ITEMS = 600;
+    private static final int ANSWERED_FIRST = 4;
     /** The last item of a page may exceed the limit. */
     private static final int MAX_PAGE_BYTES = PageLimit.ANSWER_BYTES + (64 << 10);
     private static final Pattern ITEM = Pattern.compile("item\\d{4}");
@@ -449,8 +450,12 @@ class WorstTreeIT {
         return ITEM.matcher(new String(reply.bytes(), ISO_8859_1)).results().map(MatchResult::group).toList();
     }
 
-    /** Sends each request on a connection of its own, and returns the status lines. */
+    /**
+     * Sends each request on a connection of its own, and returns the status lines. The first few are answered before
+     * the others arrive. Otherwise a slow node would drop them all before any answer waits for its client.
+     */
     private static List<String> sendWithoutReading(List<String> requests) throws IOException {
+        List<String> statuses = new ArrayList<>();
         List<Socket> sockets = new ArrayList<>();
         try {
             for (String request : requests) {
@@ -459,8 +464,12 @@ class WorstTreeIT {
                 socket.setReceiveBufferSize(1_024);
                 socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
                 socket.getOutputStream().write(request.getBytes(UTF_8));
+                if (sockets.size() <= ANSWERED_FIRST) {
+                    statuses.add(status(socket));
+                }
             }
-            return sockets.stream().map(WorstTreeIT::status).toList();
+            sockets.stream().skip(ANSWERED_FIRST).map(WorstTreeIT::status).forEach(statuses::add);
+            return statuses;
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
