@@ -1,5 +1,6 @@
 package apidrive.api.signon;
 
+import java.time.Instant;
 import java.util.List;
 
 import apidrive.common.wire.Document;
@@ -68,8 +69,9 @@ public final class SignOnResource {
         Provider provider = flow.provider();
         Person person = flow.complete(provider, body, request).person();
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        Account account = accounts.admit(provider, person, device.client(), flow.beganAt(request));
-        Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device, flow.beganAt(request));
+        Instant beganAt = flow.beganAt(request);
+        Account account = accounts.admit(provider, person, device.client(), beganAt);
+        Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device, beganAt);
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
                 .header(HttpHeaders.SET_COOKIE, flow.cookie(request, "")).build();

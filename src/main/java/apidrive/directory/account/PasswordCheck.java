@@ -56,7 +56,7 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     private Optional<Verified> verifyAtSource(String name, String password, String client) {
         hash(password);  // so that the response time does not reveal whether the account exists
         Instant askedAt = database.autocommit(ExternalSignIn::now);
-        return source.verify(name, password, client)
+        return source.verify(name, password, client, askedAt)
                 .map(account -> new Verified(account, Optional.empty(), Optional.of(askedAt)));
     }
 

@@ -60,35 +60,26 @@ public final class ProviderAccounts {
      * <p>Throws FORBIDDEN, with a reason for the person, if the drive is not claimed, the person lacks the required
      * group, the account is disabled or was unlinked or deleted, or an account that is not linked has the person's
      * name or address. In the last cases, the person waits in {@link ProviderLinks#all} for an administrator.
+     *
+     * @param beganAt as in {@link #open}; if the account was reset since, this throws FORBIDDEN and changes nothing
      */
-    public Account admit(Provider provider, Person person, String client) {
+    public Account admit(Provider provider, Person person, String client, Instant beganAt) {
         if (database.first(IS_CLAIMED, row -> true).isEmpty()) {
             throw FORBIDDEN.because("this drive has no account yet; create the first one with the admin link");
         }
         if (!provider.groups().admits(person.groups())) {
-            update(provider, person);
+            update(provider, person, Optional.of(beganAt));
             throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow()
                     + "' can use this drive; ask an administrator");
         }
         Account account = database.inTransaction(connection -> admit(connection,
-                ProviderRow.lockActive(connection, provider, person), person, client))
+                lock(connection, provider, person, Optional.of(beganAt)), person, client))
                 .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already, or had one; ask "
                         + "an administrator to link it to " + provider.name() + ", then sign in again"));
         if (account.isDisabled()) {
             throw FORBIDDEN.because("this account is disabled");
         }
         return account;
-    }
-
-    /** Admits a person whose sign-in began earlier, as in {@link #open}. If a reset came since, nothing changes. */
-    public Account admit(Provider provider, Person person, String client, Instant beganAt) {
-        database.run(connection -> {
-            Optional<String> name = Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account);
-            if (name.isPresent()) {
-                ExternalSignIn.requireNoResetSince(connection, Accounts.get(connection, name.get()), beganAt);
-            }
-        });
-        return admit(provider, person, client);
     }
 
     private static Optional<Account> admit(Connection connection, ProviderRow provider, Person person, String client)
@@ -130,8 +121,12 @@ public final class ProviderAccounts {
      * lacks the required group loses all that the provider has given. Throws FORBIDDEN if the provider is suspended.
      */
     public void update(Provider provider, Person person) {
+        update(provider, person, Optional.empty());
+    }
+
+    private void update(Provider provider, Person person, Optional<Instant> signInBeganAt) {
         Database.Step update = connection -> {
-            ProviderRow row = ProviderRow.lockActive(connection, provider, person);
+            ProviderRow row = lock(connection, provider, person, signInBeganAt);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
                 Follower follower = Follower.of(connection, row, null);
                 follower.follow(follower.store(person));
@@ -146,6 +141,20 @@ public final class ProviderAccounts {
         } else {
             database.run(update);
         }
+    }
+
+    /** Locks the person's account and the provider. Throws FORBIDDEN for a sign-in that a reset has overtaken. */
+    private static ProviderRow lock(Connection connection, Provider provider, Person person,
+            Optional<Instant> signInBeganAt) throws SQLException {
+        ProviderRow row = ProviderRow.lockActive(connection, provider, person);
+        if (signInBeganAt.isPresent()) {
+            Optional<String> name = Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account);
+            if (name.isPresent()) {
+                ExternalSignIn.requireNoResetSince(connection, Accounts.get(connection, name.get()),
+                        signInBeganAt.get());
+            }
+        }
+        return row;
     }
 
     static Optional<String> suggestAccount(Connection connection, Link link) throws SQLException {

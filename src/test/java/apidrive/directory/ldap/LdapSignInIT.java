@@ -10,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -224,7 +225,7 @@ class LdapSignInIT extends Company {
         LdapSignIn source = new LdapSignIn(database, new Providers(database, masterKey), node::now);
         slapd.signal("STOP");
         CompletableFuture<?>[] attempts = IntStream.range(0, 13).mapToObj(any -> CompletableFuture.supplyAsync(
-                () -> source.verify("nora", "wrong", null), task -> new Thread(task).start()))
+                () -> source.verify("nora", "wrong", null, Instant.now()), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new);
         try {
             assertThatThrownBy(CompletableFuture.anyOf(attempts)::join).cause().matches(Problem.BUSY::matches);

@@ -183,8 +183,8 @@ class ProviderAccountsTest {
         Provider other = provider("https://other.example.org", Optional.empty());
         providers.save(other, root);
 
-        assertThatThrownBy(() -> people.admit(other, new Person(other.issuer(), "1", "ada", Optional.empty(),
-                Optional.empty(), Set.of()), CLIENT)).hasMessageContaining("link it");
+        assertThatThrownBy(() -> admit(other, new Person(other.issuer(), "1", "ada", Optional.empty(),
+                Optional.empty(), Set.of()))).hasMessageContaining("link it");
         assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
     }
 
@@ -192,11 +192,11 @@ class ProviderAccountsTest {
     void a_person_without_the_required_group_is_refused_and_loses_the_groups() {
         Provider strict = provider(ISSUER, Optional.of("staff"));
         providers.save(strict, root);
-        people.admit(strict, person("1", "ada", "staff", "sales"), CLIENT);
+        admit(strict, person("1", "ada", "staff", "sales"));
 
-        assertThatThrownBy(() -> people.admit(strict, person("1", "ada", "sales"), CLIENT))
+        assertThatThrownBy(() -> admit(strict, person("1", "ada", "sales")))
                 .matches(FORBIDDEN::matches);
-        assertThatThrownBy(() -> people.admit(strict, person("2", "bob"), CLIENT)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> admit(strict, person("2", "bob"))).matches(FORBIDDEN::matches);
         assertThat(groupsOf("ada")).isEmpty();
         assertThat(accounts.findByName("bob")).isEmpty();
     }
@@ -336,9 +336,9 @@ class ProviderAccountsTest {
     void a_password_that_ldap_accepted_before_a_reset_opens_no_session() {
         Provider ldap = withServer(LDAP, "good");
         providers.save(ldap, root);
-        Account ada = people.admit(ldap, person("7", "ada"), CLIENT);
+        Account ada = admit(ldap, person("7", "ada"));
         Identity owner = people.open(LDAP, ada, BROWSER, providers.now()).identity();
-        Passwords overtaken = new Passwords(runner, Instant::now, (name, password, client) -> {
+        Passwords overtaken = new Passwords(runner, Instant::now, (name, password, client, askedAt) -> {
             new ProviderReset(runner).endEverything(owner, BROWSER);
             return Optional.of(ada);
         }, new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now));
@@ -773,7 +773,7 @@ class ProviderAccountsTest {
         }
         Person twin = new Person(ISSUER, "1", "lovelace", Optional.empty(), Optional.of("ada@example.org"), Set.of());
 
-        assertThatThrownBy(() -> people.admit(PROVIDER, twin, CLIENT)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> admit(PROVIDER, twin)).matches(FORBIDDEN::matches);
     }
 
     @ParameterizedTest
@@ -877,7 +877,7 @@ class ProviderAccountsTest {
     }
 
     private Sessions.Opened signIn(Provider provider, String name, String... groups) {
-        return people.open(provider.kind(), people.admit(provider, person(name, name, groups), CLIENT), BROWSER,
+        return people.open(provider.kind(), admit(provider, person(name, name, groups)), BROWSER,
                 providers.now());
     }
 
@@ -923,7 +923,11 @@ class ProviderAccountsTest {
     }
 
     private Account admit(String subject, String name, String... groups) {
-        return people.admit(PROVIDER, person(subject, name, groups), CLIENT);
+        return admit(PROVIDER, person(subject, name, groups));
+    }
+
+    private Account admit(Provider provider, Person person) {
+        return people.admit(provider, person, CLIENT, providers.now());
     }
 
     private List<String> groupsOf(String name) {
