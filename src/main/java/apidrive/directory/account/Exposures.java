@@ -123,11 +123,15 @@ public final class Exposures {
     }
 
     /**
-     * Records that an administrator has unlinked an account. Ends the access through that link if its creator,
-     * or a sponsor, has since been reset or deleted, or has suspended a credential. The actor's session stays.
+     * Ends the access through a link that is being removed, if its creator or a sponsor has since been reset or
+     * deleted, or has suspended a credential. The actor's session stays.
      */
-    public static void recordUnlink(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
+    public static void endOfLink(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
         end(connection, TAKE_OF_LINK, account, actor);
+    }
+
+    /** Records that an administrator has unlinked an account. */
+    public static void recordUnlink(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
         Sql.run(connection, RECORD_LINK, account, BY_UNLINK, Origins.lockAccount(connection, actor).orElse(null));
     }
 

@@ -131,7 +131,7 @@ public final class ProviderLinks {
     /**
      * Removes a link, and ends the sessions that came through it. The account keeps its files, groups and rights, and
      * the person waits for another link. A person who is waiting already is removed from the list. Throws NOT_FOUND,
-     * and WOULD_LOCK_OUT if the actor depends on this link to sign in. See {@link Exposures#recordUnlink}.
+     * and WOULD_LOCK_OUT if the actor depends on this link to sign in. See {@link Exposures#endOfLink}.
      */
     public void unlink(ProviderKind kind, String subject, Audit.Actor actor) {
         PriorityTransaction.ofAdministrator(database).run(connection -> {
@@ -141,7 +141,7 @@ public final class ProviderLinks {
                     kind.text() + " " + link.account().orElse("none") + " " + subject);
             if (link.account().isEmpty()) {
                 if (link.linkedBy().isPresent()) {  // the person had an account, and can now get a second one
-                    provider.addSponsor(connection, actor);
+                    provider.addSponsor(connection, Origins.lockAccount(connection, actor));
                 }
                 Sql.run(connection, DELETE, kind.text(), provider.issuer(), subject);
                 return;
@@ -152,6 +152,7 @@ public final class ProviderLinks {
             }
             Follower.of(connection, provider, null)
                     .setAccount(link.person(), Optional.empty(), Optional.of(actor.name()));
+            Exposures.endOfLink(connection, account, actor);
             Exposures.recordUnlink(connection, account, actor);
             Sql.run(connection, END_SESSIONS, kind.text(), account);
             Pauses.resume(connection);

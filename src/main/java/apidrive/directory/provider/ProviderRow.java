@@ -80,14 +80,13 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
 
     /** Audits a change that could give access, and makes a reset of the actor's account suspend the provider. */
     void recordChange(Connection connection, Audit.Actor actor, String action, String subject) throws SQLException {
-        Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor);
-        addSponsor(connection, actor);
+        addSponsor(connection, Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor));
         Audit.recordSuccess(connection, actor, action, kind.text() + " " + subject);
     }
 
-    /** Makes a reset of the actor's account suspend the provider. Its origin, and so its review, stay. */
-    void addSponsor(Connection connection, Audit.Actor actor) throws SQLException {
-        Sql.run(connection, ADD_SPONSOR, id, Origins.lockAccount(connection, actor).orElse(null));
+    /** Makes a reset of this locked account suspend the provider. Its origin, and so its review, stay. */
+    void addSponsor(Connection connection, Optional<UUID> account) throws SQLException {
+        Sql.run(connection, ADD_SPONSOR, id, account.orElse(null));
     }
 
     /** Throws WOULD_LOCK_OUT while providers are the only way in. {@code change} begins the message. */
