@@ -71,7 +71,7 @@ final class AccessFreeze {
     /** Returns the row. Throws BUSY if its client is frozen: not UNAUTHENTICATED, because the reset may fail. */
     static ResultSet check(ResultSet row) throws SQLException {
         if (row.getBoolean("is_frozen")) {
-            throw BUSY.because("your access is paused while an account is reset or disabled; try again", RETRY);
+            throw BUSY.because("your access is paused while an account is reset or changed; try again", RETRY);
         }
         return row;
     }

@@ -198,10 +198,10 @@ public final class Accounts {
             return;
         }
         new PriorityTransaction(database, actor).run(connection -> {
-            if (update.isDisabled().orElse(false)) {
-                AccessFreeze.ofAccount(connection, name);
-            }
-            update(connection, lockForRevocation(connection, name), update, actor);
+            boolean losesAccess = update.isDisabled().orElse(false)
+                    || !update.isAdministrator().orElse(true) && get(connection, name).isAdministrator();
+            update(connection, losesAccess ? freezeAndLock(connection, name) : lockForRevocation(connection, name),
+                    update, actor);
         });
     }
 
@@ -213,8 +213,7 @@ public final class Accounts {
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
-            AccessFreeze.ofAccount(connection, name);
-            Account account = lockForRevocation(connection, name);
+            Account account = freezeAndLock(connection, name);
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
                     actor);
@@ -360,6 +359,12 @@ public final class Accounts {
     public static Account lockForRevocation(Connection connection, String name) throws SQLException {
         Spaces.lockForRevocation(connection, find(connection, BY_NAME, name).id());
         return lock(connection, name);
+    }
+
+    /** Like {@link #lockForRevocation}, but first refuses the account's requests until the transaction ends. */
+    public static Account freezeAndLock(Connection connection, String name) throws SQLException {
+        AccessFreeze.ofAccount(connection, name);
+        return lockForRevocation(connection, name);
     }
 
     private Optional<Account> first(String sql, Object key) {

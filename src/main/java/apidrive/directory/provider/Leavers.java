@@ -36,7 +36,7 @@ public record Leavers(Database database, Provider provider) {
     public void disable(String subject) {
         PriorityTransaction.ofAdministrator(database).run(connection -> {
             Optional<String> name = findAccount(connection, subject);
-            boolean isEnabled = name.isPresent() && !Accounts.lockForRevocation(connection, name.get()).isDisabled();
+            boolean isEnabled = name.isPresent() && !Accounts.freezeAndLock(connection, name.get()).isDisabled();
             ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             if (isEnabled && findAccount(connection, subject).equals(name)) {
                 Accounts.setDisabled(connection, name.get(), true, ACTOR);

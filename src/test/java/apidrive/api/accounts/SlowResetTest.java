@@ -92,6 +92,16 @@ class SlowResetTest {
     }
 
     @Test
+    void an_administrator_does_not_work_while_being_demoted() {
+        TestClient demoted = appoint(operator, "demoted");
+
+        during("demoted", () -> operator.json("PUT", ACCOUNTS + "/demoted", "IsAdministrator", false),
+                () -> demoted.get(ACCOUNTS).is(503)).ok();
+
+        demoted.get(SESSION).is(200);
+    }
+
+    @Test
     void an_appointee_cannot_hide_among_many() {
         TestClient robbed = appoint(operator, "crowded");
         IntStream.range(0, 40).forEach(n -> robbed.ok("POST", ACCOUNTS, "Name", "a" + n, "IsAdministrator", true));
