@@ -10,6 +10,9 @@ import java.util.function.BooleanSupplier;
  * The turns in which one connection reads its requests. A turn covers all work before the node's own queues: to
  * decrypt and parse a header, to find its route, and to buffer the start of its body. An address has only a few turns
  * at a time, so expensive headers delay their sender, whatever makes them expensive. Thread-safe.
+ *
+ * <p>Jetty reads two kinds of requests without a turn: one that arrives with the end of a TLS handshake, and one that
+ * is pipelined behind a route on its own thread; see {@link #endOfTurn}.
  */
 final class ParserTurns {
     /** For each address. A turn never waits for I/O, so these can use all processors. */

@@ -79,7 +79,7 @@ final class AnswerEnd {
     /** Whether the answer must leave before the request completes. Otherwise the container sends it then. */
     private boolean needsFlush() {
         boolean mayAbort = isTruncated || in.isPending() || in.isBroken();
-        return mayAbort || Container.isTomcat(containerResponse)  // Tomcat would send it with a blocking write
+        return mayAbort || TomcatInternals.isTomcat(containerResponse)  // it would use a blocking write
                 || response.containsHeader("Connection");  // Jetty would add Content-Length: 0 to an answer to HEAD
     }
 

@@ -1,27 +1,25 @@
 package apidrive.http.connection;
 
+import static apidrive.http.connection.TomcatInternals.call;
+import static apidrive.http.connection.TomcatInternals.coyoteResponse;
+import static apidrive.http.connection.TomcatInternals.field;
+import static apidrive.http.connection.TomcatInternals.isTomcat;
+import static apidrive.http.connection.TomcatInternals.runTomcatAction;
+import static apidrive.http.connection.TomcatInternals.unwrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import apidrive.common.net.HeaderMemory;
 import jakarta.servlet.ServletContext;
-import jakarta.servlet.ServletResponse;
-import jakarta.servlet.ServletResponseWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
@@ -32,36 +30,9 @@ final class Container {
     static final String END_PARSING = "apidrive.end-parsing";
 
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
-    private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
     private static final int JETTY_ABORT = -1;
     private static final int MAX_MEASURED_FIELDS = 64;
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
-
-    /** The members of Tomcat's classes that this class uses, below {@code org.apache}, by what fails without them. */
-    private static final Map<String, String> TOMCAT_MEMBERS = Map.of(
-            "aborted answers may look complete, and uploads with Expect may fail", """
-                    catalina.connector.ResponseFacade#response catalina.connector.Response#getCoyoteResponse
-                    coyote.Response#action coyote.ActionCode#ACK coyote.ActionCode#CLOSE_NOW
-                    coyote.ContinueResponseTiming#ALWAYS""",
-            "Tomcat's connectionTimeout ends paused transfers", """
-                    coyote.Response#hook coyote.http11.Http11Processor#socketWrapper
-                    tomcat.util.net.SocketWrapperBase#setReadTimeout
-                    tomcat.util.net.SocketWrapperBase#setWriteTimeout""",
-            "requests with many header fields can occupy the processors", """
-                    coyote.Response#getRequest coyote.Request#getMimeHeaders tomcat.util.http.MimeHeaders#size""",
-            "clients can fill the log", "catalina.WebResourceRoot#setCachingAllowed",
-            "HTTP/2 uploads of unknown length fail", """
-                    coyote.Response#hook coyote.http2.StreamProcessor#stream coyote.http2.Stream#isActive""",
-            "uploads by older versions of boto3 hang", """
-                    coyote.Response#hook coyote.http11.Http11Processor#socketWrapper
-                    coyote.http11.Http11Processor#outputBuffer coyote.http11.Http11Processor#request
-                    coyote.http11.Http11OutputBuffer#ackSent coyote.Request#expectation
-                    tomcat.util.net.SocketWrapperBase#write tomcat.util.net.SocketWrapperBase#flush""");
-    private static final Map<MemberName, Method> METHODS = new ConcurrentHashMap<>();
-    private static final Map<MemberName, Field> FIELDS = new ConcurrentHashMap<>();
-
-    private record MemberName(Class<?> type, String name) {
-    }
 
     private Container() {
     }
@@ -70,7 +41,7 @@ final class Container {
     static void prepare(ServletContext context) {
         if (context.getClass().getName().startsWith("org.apache.catalina.")) {
             disableFileCache(context);
-            List<String> faults = faults(context.getClass().getClassLoader());
+            List<String> faults = TomcatInternals.faults(context.getClass().getClassLoader());
             if (!faults.isEmpty()) {
                 LOG.warn("{} is not fully supported; use Tomcat 10.1 or Jetty. {}", context.getServerInfo(),
                         String.join(" ", faults));
@@ -124,36 +95,9 @@ final class Container {
         return names.size() > MAX_MEASURED_FIELDS ? Optional.empty() : Optional.of(names);
     }
 
-    /** Returns one sentence for each function that does not work with these classes of Tomcat. */
-    static List<String> faults(ClassLoader tomcat) {
-        List<String> faults = new ArrayList<>();
-        new TreeMap<>(TOMCAT_MEMBERS).forEach((effect, members) -> {
-            List<String> missing = Stream.of(members.split("\\s")).filter(member -> !exists(tomcat, member)).toList();
-            if (!missing.isEmpty()) {
-                faults.add("Without " + String.join(", ", missing) + ", " + effect + ".");
-            }
-        });
-        return faults;
-    }
-
-    private static boolean exists(ClassLoader tomcat, String member) {
-        String[] names = member.split("#");
-        try {
-            return Stream.<Class<?>>iterate(tomcat.loadClass("org.apache." + names[0]), Objects::nonNull,
-                    Class::getSuperclass).anyMatch(type -> Stream.<Member[]>of(type.getDeclaredFields(),
-                    type.getDeclaredMethods()).flatMap(Stream::of).anyMatch(one -> one.getName().equals(names[1])));
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false;
-        }
-    }
-
     /** Returns the call that frees the request's turn at the parser. Only {@code serve} has such turns. */
     static BooleanSupplier endOfParsing(HttpServletRequest request) {
         return request.getAttribute(END_PARSING) instanceof BooleanSupplier end ? end : () -> true;
-    }
-
-    static boolean isTomcat(ServletResponse response) {
-        return unwrap(response).getClass().getName().equals(TOMCAT_RESPONSE);
     }
 
     /** Sends 100 Continue if it is due. Tomcat's {@code continueResponseTiming="onRead"} needs a blocking read. */
@@ -232,54 +176,5 @@ final class Container {
         } catch (ReflectiveOperationException e) {  // also with HTTP/2, which has no reason phrases
             LOG.debug("Tomcat sends its own 100 Continue", e);
         }
-    }
-
-    private static void runTomcatAction(ServletResponse response, String action) throws IOException {
-        try {
-            Object coyote = coyoteResponse(response);
-            ClassLoader tomcat = coyote.getClass().getClassLoader();
-            Class<?> actions = tomcat.loadClass("org.apache.coyote.ActionCode");
-            Object parameter = !action.equals("ACK") ? null
-                    : tomcat.loadClass("org.apache.coyote.ContinueResponseTiming").getField("ALWAYS").get(null);
-            coyote.getClass().getMethod("action", actions, Object.class)
-                    .invoke(coyote, actions.getField(action).get(null), parameter);
-        } catch (ReflectiveOperationException e) {
-            throw new IOException("Tomcat did not run the action " + action, e);
-        }
-    }
-
-    private static Object coyoteResponse(ServletResponse response) throws ReflectiveOperationException {
-        return call(field(unwrap(response), "response"), "getCoyoteResponse");
-    }
-
-    private static Object call(Object owner, String method) throws ReflectiveOperationException {
-        MemberName key = new MemberName(owner.getClass(), method);
-        if (!METHODS.containsKey(key)) {
-            METHODS.put(key, key.type().getMethod(method));
-        }
-        return METHODS.get(key).invoke(owner);
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        MemberName key = new MemberName(owner.getClass(), name);
-        if (!FIELDS.containsKey(key)) {
-            FIELDS.put(key, findField(key.type(), name));
-        }
-        return FIELDS.get(key).get(owner);
-    }
-
-    private static Field findField(Class<?> owner, String name) throws NoSuchFieldException {
-        for (Class<?> type = owner; type != null; type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if (field.getName().equals(name) && field.trySetAccessible()) {
-                    return field;
-                }
-            }
-        }
-        throw new NoSuchFieldException(name);
-    }
-
-    private static ServletResponse unwrap(ServletResponse response) {
-        return response instanceof ServletResponseWrapper wrapper ? unwrap(wrapper.getResponse()) : response;
     }
 }

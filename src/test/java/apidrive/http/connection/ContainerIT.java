@@ -26,7 +26,7 @@ class ContainerIT {
     @Test
     void tomcat_has_every_member_that_the_node_uses() throws IOException {
         try (URLClassLoader tomcat = tomcat()) {
-            assertThat(Container.faults(tomcat)).isEmpty();
+            assertThat(TomcatInternals.faults(tomcat)).isEmpty();
         }
     }
 
@@ -37,7 +37,7 @@ class ContainerIT {
             String renamed = new String(in.readAllBytes(), ISO_8859_1).replace("ackSent", "ackDone");
             Files.writeString(patches.resolve(BUFFER), renamed, ISO_8859_1);
 
-            assertThat(Container.faults(tomcat)).singleElement().asString().contains("ackSent", "boto3");
+            assertThat(TomcatInternals.faults(tomcat)).singleElement().asString().contains("ackSent", "boto3");
         }
     }
 
