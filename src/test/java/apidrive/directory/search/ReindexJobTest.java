@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import java.time.Instant;
 
 import apidrive.common.sql.Database;
-import apidrive.directory.search.index.WordIndexJob;
+import apidrive.directory.search.index.ReindexJob;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 
-class WordIndexJobTest {
+class ReindexJobTest {
     private static final String SIZE = "SELECT pg_relation_size('directory.text_file_by_word')";
     private static final String FILE = "SELECT pg_relation_filenode('directory.text_file_by_word')";
     /** Adds 30 documents, each with 10,000 words of its own. */
@@ -32,7 +32,7 @@ class WordIndexJobTest {
     void rebuilds_the_index_of_names_when_frequent_names_are_gone() {
         String size = "SELECT pg_relation_size('directory.search_name_by_trigram')";
         try (TestDatabase database = TestDatabase.migrated()) {
-            WordIndexJob job = new WordIndexJob(new Database(database.runner()));
+            ReindexJob job = new ReindexJob(new Database(database.runner()));
             database.execute(FILL_NAMES);
             database.execute("SELECT directory.create_trigram_index()");
             job.step(Instant.EPOCH);
@@ -51,7 +51,7 @@ class WordIndexJobTest {
     @Test
     void rebuilds_the_index_only_after_most_documents_are_gone() {
         try (TestDatabase database = TestDatabase.migrated()) {
-            WordIndexJob job = new WordIndexJob(new Database(database.runner()));
+            ReindexJob job = new ReindexJob(new Database(database.runner()));
             database.execute(FILL);
             long fullSize = database.number(SIZE);
             long file = database.number(FILE);

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * key, not even in VACUUM (PostgreSQL's src/backend/access/gin/README), and keeps a whole page for one that was
  * frequent. Its table is locked during a rebuild: only the owner could run REINDEX CONCURRENTLY.
  */
-public final class WordIndexJob implements Job {
-    private static final Logger LOG = LoggerFactory.getLogger(WordIndexJob.class);
+public final class ReindexJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(ReindexJob.class);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Duration MAX_REBUILD = Duration.ofHours(6);
     private static final int REST_FACTOR = 10;  // so searches can run for nine tenths of the time
@@ -39,7 +39,7 @@ public final class WordIndexJob implements Job {
     /** After the last rebuild. Random names need a large index, and must not cause one rebuild after another. */
     private volatile long namesBytes;
 
-    public WordIndexJob(Database database) {
+    public ReindexJob(Database database) {
         this.database = database;
     }
 
@@ -57,7 +57,7 @@ public final class WordIndexJob implements Job {
     public Duration step(Instant now) {
         if (database.first(NAMES_ARE_BLOATED, row -> row.getBoolean(1), namesBytes).orElseThrow()) {
             LOG.info("rebuilding the index of names; searches and change feeds wait");
-            Duration rest = rebuild(connection -> {
+            Duration rest = rebuild("names", connection -> {
                 NameIndex.pauseUpdates(connection);
                 return Sql.exists(connection, REBUILD_NAMES);
             });
@@ -66,17 +66,17 @@ public final class WordIndexJob implements Job {
         }
         if (database.first(WORDS_ARE_BLOATED, row -> row.getBoolean(1)).orElseThrow()) {
             LOG.info("rebuilding the index of words; searches in contents wait");
-            return rebuild(connection -> Sql.exists(connection, REBUILD_WORDS));
+            return rebuild("words", connection -> Sql.exists(connection, REBUILD_WORDS));
         }
         return INTERVAL;
     }
 
     /** Returns the time until the next step. */
-    private Duration rebuild(Database.Work<Boolean> work) {
+    private Duration rebuild(String index, Database.Work<Boolean> work) {
         long start = System.nanoTime();
         database.inTransaction(connection -> TimeLimit.extend(connection, MAX_REBUILD, work));
         Duration took = Duration.ofNanos(System.nanoTime() - start);
-        LOG.info("rebuilt the index took_ms={}", took.toMillis());
+        LOG.info("rebuilt the index of {} took_ms={}", index, took.toMillis());
         return INTERVAL.plus(took.multipliedBy(REST_FACTOR));
     }
 }
