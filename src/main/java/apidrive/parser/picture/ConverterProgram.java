@@ -31,8 +31,8 @@ record ConverterProgram(String path) {
             .filter(nice -> Files.isExecutable(Path.of(nice))).limit(1).toList();
     private static final long MAX_SCRATCH_BYTES = 96 << 20;  // one HEIC file can hold thousands of pictures
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
-    /** A program hangs if it has all its input, and uses no processor time between two looks, 15 seconds apart. */
-    private static final int CHECKS_UNTIL_HUNG = 750;
+    /** A program hangs if it has all its input, and uses no processor time for this long. */
+    private static final long CHECKS_UNTIL_HUNG = Duration.ofSeconds(15).dividedBy(CHECK_INTERVAL);
     private static final Executor NEW_THREAD = task -> Threads.start("pipe", task);
 
     /** Returns the standard output. Throws {@link UnreadableFile} if the program fails, and BUSY if it cannot run. */
