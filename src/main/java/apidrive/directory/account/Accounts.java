@@ -227,7 +227,7 @@ public final class Accounts {
         });
     }
 
-    /** Appoints or demotes an administrator in the caller's transaction, like {@link #update}. */
+    /** Appoints or demotes an administrator in the caller's transaction. Its requests work until the commit. */
     public static void setAdministrator(Connection connection, String name, boolean isAdministrator,
             Audit.Actor actor) throws SQLException {
         update(connection, lockForRevocation(connection, name),
@@ -321,7 +321,9 @@ public final class Accounts {
      */
     public void delete(String name, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
-            Account account = lockForRevocation(connection, name);
+            // The own deletion freezes nothing, or a thief could keep the owner out with deletions that fail.
+            Account account = actor.isAdministrator() ? freezeAndLock(connection, name)
+                    : lockForRevocation(connection, name);
             LostRights.inheritMovedShares(connection, account.id());
             Spaces.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);

@@ -148,8 +148,7 @@ public final class Departures {
     }
 
     private static Account lock(Connection connection, Leaver leaver, Audit.Actor actor) throws SQLException {
-        AccessFreeze.ofAccount(connection, leaver.name());
-        Account person = Accounts.lockForRevocation(connection, leaver.name());
+        Account person = Accounts.freezeAndLock(connection, leaver.name());
         if (preview(connection, person).isLastAdministrator()) {
             throw WOULD_LOCK_OUT.because("this is the last administrator; appoint another one first");
         }
