@@ -88,6 +88,11 @@ final class DirectoryModule implements AutoCloseable {
         return location.isHere();
     }
 
+    /** Whether the directory, or its primary, is on the machine of this node. */
+    boolean isHostedBy(NodeId node) {
+        return location.host().equals(Optional.of(node.uuid()));
+    }
+
     /** Says where the directory is. {@code urls} returns the URL of a node. */
     Place place(Function<NodeId, String> urls) {
         Optional<NodeId> host = location.host().map(NodeId::new);

@@ -134,7 +134,8 @@ final class DriveModule implements AutoCloseable {
         Function<Database, Directory> directoryOn = tables -> new Directory(tables,
                 () -> context.directory().connection().identity().id(), context.clock(),
                 config.directory().restoreWindow(), network::requireUniqueIdentity,
-                new ChangeLimits(objects.owners().limits()));
+                new ChangeLimits(objects.owners().limits()),
+                () -> !context.disk().hasRoomForRows() && context.directory().isHostedBy(network.view().self()));
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity =

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
@@ -35,7 +36,7 @@ public final class Directory {
     private final Database database;
     private final Supplier<NodeId> id;
     private final InstantSource clock;
-    private final RowLimit rowLimit = new RowLimit();
+    private final RowLimit rowLimit;
     private final Transactions transactions;
 
     /** What a transaction without a result does. */
@@ -44,22 +45,24 @@ public final class Directory {
         void on(Change change) throws SQLException;
     }
 
-    /** A directory that does not limit what owners store in public spaces. */
+    /** A directory that does not limit what owners store in public spaces, and does not know its disk. */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
             Runnable beforeChange) {
-        this(database, id, clock, restoreWindow, beforeChange, (change, action) -> { });
+        this(database, id, clock, restoreWindow, beforeChange, (change, action) -> { }, () -> false);
     }
 
     /**
      * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
+     * @param isDiskFull    whether the directory's disk has no room for rows; many changes then throw NO_FREE_SLOT
      */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
-            Runnable beforeChange, Transactions.OwnerCheck ownerCheck) {
+            Runnable beforeChange, Transactions.OwnerCheck ownerCheck, BooleanSupplier isDiskFull) {
         this.id = id;
         this.database = database;
         this.clock = clock;
+        this.rowLimit = new RowLimit(isDiskFull);
         this.transactions = new Transactions(database, clock, restoreWindow, rowLimit, beforeChange, ownerCheck);
     }
 
@@ -94,6 +97,7 @@ public final class Directory {
                 condition.require(Optional.empty());
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
+            rowLimit.onFullDisk().require(Action.WRITE, path, caller);
             rowLimit.requireRoom(connection, path.space(), caller);
             return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, file)
                     : Spaces.quotaBound(connection, path.space());

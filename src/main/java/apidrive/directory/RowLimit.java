@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 import apidrive.common.sql.Database;
 import apidrive.directory.right.Caller;
@@ -51,6 +52,7 @@ final class RowLimit {
 
         /** Charges a change to its space. Call it last: it may lock a row until the commit. Throws QUOTA_EXCEEDED. */
         void add(Connection connection, Change change, String space, Action action) throws SQLException {
+            diskLimit.add(action, change);
             long bytes = change.rows().bytes();
             if (bytes == 0) {
                 return;
@@ -75,6 +77,16 @@ final class RowLimit {
     }
 
     private final Map<String, Meter> meters = new ConcurrentHashMap<>();
+    private final DiskLimit diskLimit;
+
+    RowLimit(BooleanSupplier isDiskFull) {
+        this.diskLimit = new DiskLimit(isDiskFull);
+    }
+
+    /** The limit that applies in addition while the disk is full. */
+    DiskLimit onFullDisk() {
+        return diskLimit;
+    }
 
     /** Runs a transaction. If it is rolled back, so are its reports, and a later one reports their bytes again. */
     <T> T inTransaction(Database database, Work<T> work) {

@@ -84,6 +84,7 @@ public final class Transactions {
         FilePath first = paths.get(0);
         List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
         if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
+            rowLimit.onFullDisk().require(action, first, caller);
             SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
             shared.run(first.space(), queued);
             if (queued.outcome().isPresent()) {
@@ -105,6 +106,7 @@ public final class Transactions {
         AtomicInteger attempts = new AtomicInteger();
         return inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
+            rowLimit.onFullDisk().require(action, path, caller);
             boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
                 SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -178,6 +180,7 @@ public final class Transactions {
         ownerCheck.beforeTransferTo(to.space(), caller.owner());
         CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
+            rowLimit.onFullDisk().require(Action.COPY, from, caller);  // it writes all rows again
             CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);

@@ -1,5 +1,6 @@
 package apidrive.directory;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,6 +82,7 @@ class RowLimitTest {
     private final Buckets buckets = new Buckets(directory, runner);
     private final DeadProperties properties = new DeadProperties(directory);
     private final Annotations annotations = new Annotations(directory, runner);
+    private boolean isDiskFull;
     private Caller ada;
 
     @BeforeEach
@@ -182,7 +184,8 @@ class RowLimitTest {
     void renaming_a_tag_counts_the_rows_of_its_entries_as_written() {
         AtomicLong written = new AtomicLong();
         Directory watched = new Directory(runner, () -> null, () -> now, Duration.ZERO, () -> { },
-                (change, action) -> written.set(change.rows().writtenBytes()));  // runs only in public spaces
+                (change, action) -> written.set(change.rows().writtenBytes()),  // runs only in public spaces
+                () -> false);
         IntStream.range(0, 10).forEach(i -> directory.createFolder(FilePath.parse("public", i + "/"), ROOT));
         annotations.createTag("public", "old", ROOT);
         database.execute("INSERT INTO directory.entry_tag (space, entry, tag) "
@@ -449,6 +452,22 @@ class RowLimitTest {
         assertThat(database.number(LOG_ROWS)).isEqualTo(rows);
     }
 
+    @Test
+    void on_a_full_disk_each_owner_writes_a_few_rows_and_can_still_delete() {
+        isDiskFull = true;
+        FilePath file = put("bucket/key");
+
+        assertThatThrownBy(() -> IntStream.range(0, 300).forEach(i -> directory.put(path("large" + i), ada,
+                Precondition.NONE, draft(Map.of("a", noise(4_000)))))).matches(NO_FREE_SLOT::matches);
+
+        assertThatThrownBy(() -> directory.requirePut(file, ada, Precondition.NONE)).matches(NO_FREE_SLOT::matches);
+        assertThatThrownBy(() -> buckets.createWithObjectLock("ada", "locked", ada)).matches(NO_FREE_SLOT::matches);
+        deleteKey(KEY, Optional.empty());
+        directory.createFolder(path("of another owner/"), ROOT);
+        isDiskFull = false;
+        put("later");
+    }
+
     /** Shares the bucket with everybody, and returns a caller without an account. */
     private Caller guest(Right... rights) {
         new Shares(directory, runner, new MasterKey(new byte[32])).create(
@@ -457,7 +476,8 @@ class RowLimitTest {
     }
 
     private Directory newNode() {
-        return new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { });
+        return new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { },
+                (change, action) -> { }, () -> isDiskFull);
     }
 
     /** Stands for rows that would take long to write. */

@@ -49,7 +49,12 @@ final class DiskReserve {
 
     /** Returns the free bytes that neither the margin nor the reserve needs. */
     long spareBytes() {
-        return Math.max(0, freeBytes() - marginBytes() - missingBytes);
+        return Math.max(0, unreservedBytes() - marginBytes());
+    }
+
+    /** Returns the free bytes without those that a deleted reserve file has freed; may be negative. */
+    long unreservedBytes() {
+        return freeBytes() - missingBytes;
     }
 
     boolean isComplete() {

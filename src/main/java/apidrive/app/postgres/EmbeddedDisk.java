@@ -61,6 +61,11 @@ final class EmbeddedDisk implements Disk {
     }
 
     @Override
+    public boolean hasRoomForRows() {
+        return reserve.unreservedBytes() >= reserve.marginBytes() / 2;
+    }
+
+    @Override
     public boolean hasWorkingSpace() {
         return reserve.freeBytes() >= WORKING_BYTES;
     }

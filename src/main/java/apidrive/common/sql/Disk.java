@@ -27,6 +27,9 @@ public interface Disk {
     /** Whether uploads may enlarge the files of the database. */
     boolean mayGrow();
 
+    /** Whether the rows of the directory may grow freely. They may use half of the space that uploads leave free. */
+    boolean hasRoomForRows();
+
     /** Whether there is room for work that needs space only briefly, such as moving rows out of an expired table. */
     boolean hasWorkingSpace();
 

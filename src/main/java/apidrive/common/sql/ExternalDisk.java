@@ -29,6 +29,11 @@ public final class ExternalDisk implements Disk {
     }
 
     @Override
+    public boolean hasRoomForRows() {
+        return true;
+    }
+
+    @Override
     public boolean hasWorkingSpace() {
         return true;
     }

@@ -64,6 +64,7 @@ class FullDiskIT {
         recoversAfterAnotherProgramFillsTheDisk();
         startsAfterCrashWithoutFreeSpace();
         restoresItsReserveWhenTheDiskIsEnlarged();
+        refusesRowsBeforeTheyFillTheDisk();
     }
 
     private static void refusesUploadsBeforeTheyFillTheDisk() throws Exception {
@@ -124,6 +125,21 @@ class FullDiskIT {
             assertThat(disk.resolve("data/reserve-start")).isNotEmptyFile();
         });
         assertThat(upload(Integer.MAX_VALUE).status()).isEqualTo(201);
+    }
+
+    private static void refusesRowsBeforeTheyFillTheDisk() throws Exception {
+        owner().put(FILES + "folder/", "").is(201);
+
+        soon().untilAsserted(() -> {  // a checkpoint may free some space
+            resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + MARGIN_BYTES / 2 - FILE_BYTES);
+            assertThat(owner().post(FILES + "folder/?copy=copy/").is(507).text()).contains("disk");
+        });
+        owner().put(FILES + "other/", "").is(201);
+        owner().delete(FILES + "folder/").is(204);
+        assertReadable(0);
+
+        resize(1 << 30);
+        owner().post(FILES + "other/?copy=later/").ok();
     }
 
     private static void start() throws Exception {
