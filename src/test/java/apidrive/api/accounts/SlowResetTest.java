@@ -7,11 +7,9 @@ import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.jwt;
 import static apidrive.testing.TestAccounts.tokenOf;
-import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +20,7 @@ import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.directory.account.Accounts;
+import apidrive.testing.HangGuard;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
@@ -122,7 +121,7 @@ class SlowResetTest {
             Accounts.lock(delay, "old-session");
 
             assertThat(CompletableFuture.supplyAsync(() -> thief.status("POST", "/api/drive/sign-on/reset")))
-                    .succeedsWithin(Duration.ofSeconds(30)).isEqualTo(403);
+                    .succeedsWithin(HangGuard.MAX_WAIT).isEqualTo(403);
         });
     }
 
