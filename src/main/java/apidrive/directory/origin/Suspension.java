@@ -25,7 +25,10 @@ public final class Suspension {
              WHERE me.account = origin.account AND me.account = ? AND NOT needs_review AND %s
                AND NOT (kind IN ('account', 'administrator') AND target = me.account)
             RETURNING number, kind""";
-    private static final String MARK_ALL = MARK.formatted("NOT (? AND kind = 'email' AND target = me.account)");
+    /** An intruder can set an address, and forward its reset link to the owner. So a link proves no new address. */
+    private static final String MARK_ALL = MARK.formatted("""
+            NOT (? AND kind = 'email' AND target = me.account
+                 AND (credential_kind = 'new-account' OR origin.created_at < now() - interval '30 days'))""");
     /**
      * An administrator's token can create tokens and links of the drive, use them, and delete them to cover its
      * tracks. So it also stands for all tokens and links of that administrator, except the account's working tokens.
@@ -76,7 +79,8 @@ public final class Suspension {
     /**
      * Suspends everything that an account has set up, with any credential.
      *
-     * @param isAddressProven whether the owner has just received a link at the account's e-mail address, which stays
+     * @param isAddressProven whether the owner has just used a mailed link, or leaves. The e-mail address then stays,
+     *                        unless it was changed in the last 30 days
      */
     public static void ofAccount(Connection connection, UUID account, boolean isAddressProven) throws SQLException {
         suspend(connection, MARK_ALL, account, isAddressProven);

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Invitations and forgotten passwords, with a real mail server. */
 class PasswordMailTest {
@@ -127,6 +129,21 @@ class PasswordMailTest {
         eve.ok("PUT", "/api/drive/account/email", "Email", "eve@home.example", "Password", PASSWORD);
 
         assertThat(eve.ok("GET", "/api/drive/account").text("Email")).hasValue("eve@home.example");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"29, false", "31, true"})
+    void a_mailed_link_proves_only_an_address_that_is_30_days_old(int days, boolean staysActive) {
+        String address = "changed" + days + "@example.org";
+        person("gus" + days).ok("PUT", "/api/drive/account/email", "Email", address, "Password", PASSWORD);
+        node.directory().update("UPDATE directory.origin SET created_at = created_at - ? * interval '1 day' "
+                + "WHERE actor = ?", days, "gus" + days);
+        forget(stranger, address).is(204);
+
+        TestClient owner = stranger.session(use(mailedToken(address), NEW, null));
+
+        assertThat(owner.ok("GET", "/api/drive/account").text("Email").isPresent()).isEqualTo(staysActive);
+        stranger.ok("POST", "/api/drive/session", "Name", address, "Password", NEW);
     }
 
     @Test

@@ -246,7 +246,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void a_reset_by_e_mail_suspends_shares_and_keeps_the_address_that_got_the_link() throws Exception {
+    void a_reset_by_e_mail_suspends_shares_and_its_address_still_signs_in() throws Exception {
         TestClient quin = createUser(admin, "quin");
         expect(quin, 200, "PATCH /api/auth/user/me", "email", "quincy@example.org", "current_password", PASSWORD);
         String link = createLink(quin, "quin/");
