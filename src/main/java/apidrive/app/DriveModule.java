@@ -135,7 +135,8 @@ final class DriveModule implements AutoCloseable {
                 () -> context.directory().connection().identity().id(), context.clock(),
                 config.directory().restoreWindow(), network::requireUniqueIdentity,
                 new ChangeLimits(objects.owners().limits()),
-                () -> !context.disk().hasRoomForRows() && context.directory().isHostedBy(network.view().self()));
+                () -> context.directory().isHostedBy(network.view().self()) ? context.disk().roomForRows()
+                        : Long.MAX_VALUE);
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity =

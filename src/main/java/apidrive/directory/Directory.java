@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
@@ -36,6 +36,7 @@ public final class Directory {
     private final Database database;
     private final Supplier<NodeId> id;
     private final InstantSource clock;
+    private final LongSupplier diskRoom;
     private final RowLimit rowLimit;
     private final Transactions transactions;
 
@@ -48,22 +49,28 @@ public final class Directory {
     /** A directory that does not limit what owners store in public spaces, and does not know its disk. */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
             Runnable beforeChange) {
-        this(database, id, clock, restoreWindow, beforeChange, (change, action) -> { }, () -> false);
+        this(database, id, clock, restoreWindow, beforeChange, (change, action) -> { }, () -> Long.MAX_VALUE);
     }
 
     /**
      * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
-     * @param isDiskFull    whether the directory's disk has no room for rows; many changes then throw NO_FREE_SLOT
+     * @param diskRoom      see {@link #diskRoom}
      */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
-            Runnable beforeChange, Transactions.OwnerCheck ownerCheck, BooleanSupplier isDiskFull) {
+            Runnable beforeChange, Transactions.OwnerCheck ownerCheck, LongSupplier diskRoom) {
         this.id = id;
         this.database = database;
         this.clock = clock;
-        this.rowLimit = new RowLimit(isDiskFull);
+        this.diskRoom = diskRoom;
+        this.rowLimit = new RowLimit(() -> diskRoom.getAsLong() == 0);
         this.transactions = new Transactions(database, clock, restoreWindow, rowLimit, beforeChange, ownerCheck);
+    }
+
+    /** Returns the bytes that its disk has left, or {@link Long#MAX_VALUE}. At 0, changes can throw NO_FREE_SLOT. */
+    public long diskRoom() {
+        return diskRoom.getAsLong();
     }
 
     /** Returns a pin for the chunks of a new file. */

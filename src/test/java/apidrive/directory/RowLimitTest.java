@@ -185,7 +185,7 @@ class RowLimitTest {
         AtomicLong written = new AtomicLong();
         Directory watched = new Directory(runner, () -> null, () -> now, Duration.ZERO, () -> { },
                 (change, action) -> written.set(change.rows().writtenBytes()),  // runs only in public spaces
-                () -> false);
+                () -> Long.MAX_VALUE);
         IntStream.range(0, 10).forEach(i -> directory.createFolder(FilePath.parse("public", i + "/"), ROOT));
         annotations.createTag("public", "old", ROOT);
         database.execute("INSERT INTO directory.entry_tag (space, entry, tag) "
@@ -477,7 +477,7 @@ class RowLimitTest {
 
     private Directory newNode() {
         return new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { },
-                (change, action) -> { }, () -> isDiskFull);
+                (change, action) -> { }, () -> isDiskFull ? 0 : Long.MAX_VALUE);
     }
 
     /** Stands for rows that would take long to write. */

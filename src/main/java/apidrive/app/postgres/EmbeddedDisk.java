@@ -61,8 +61,8 @@ final class EmbeddedDisk implements Disk {
     }
 
     @Override
-    public boolean hasRoomForRows() {
-        return reserve.unreservedBytes() >= reserve.marginBytes() / 2;
+    public long roomForRows() {
+        return Math.max(0, reserve.unreservedBytes() - reserve.marginBytes() / 2);
     }
 
     @Override

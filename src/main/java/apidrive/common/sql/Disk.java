@@ -27,8 +27,11 @@ public interface Disk {
     /** Whether uploads may enlarge the files of the database. */
     boolean mayGrow();
 
-    /** Whether the rows of the directory may grow freely. They may use half of the space that uploads leave free. */
-    boolean hasRoomForRows();
+    /**
+     * Returns the bytes by which the directory may grow, from 0; {@link Long#MAX_VALUE} if the node cannot measure
+     * them. They include half of the space that uploads leave free.
+     */
+    long roomForRows();
 
     /** Whether there is room for work that needs space only briefly, such as moving rows out of an expired table. */
     boolean hasWorkingSpace();

@@ -29,8 +29,8 @@ public final class ExternalDisk implements Disk {
     }
 
     @Override
-    public boolean hasRoomForRows() {
-        return true;
+    public long roomForRows() {
+        return Long.MAX_VALUE;
     }
 
     @Override

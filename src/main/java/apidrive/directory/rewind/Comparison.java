@@ -14,6 +14,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
+import com.google.common.primitives.Longs;
 
 /**
  * A folder as it was, compared with the present.
@@ -21,10 +22,13 @@ import apidrive.directory.right.Caller;
  * @param earlier the folder that had the path. If there was none, the present one, provided that it existed elsewhere
  * @param present the folder that has the path now
  * @param target  where the earlier folder goes, with the entries that exist along that path
+ * @param maxPathBytes the most that all its paths may take
  */
-record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Found target) {
+record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Found target, long maxPathBytes) {
     /** A comparison writes about seven times its paths to temporary files. Enough for over a million files. */
     private static final long MAX_PATH_BYTES = 500_000_000;
+    private static final long MIN_PATH_BYTES = 1_000_000;  // so a small folder can be rewound on a full disk
+    private static final int DISK_DIVISOR = 32;  // two comparisons then take about half of the room
 
     /** The bytes of all paths, earlier and present, that the comparison {@code asked} builds. Keeps none of them. */
     private static final String PATH_BYTES = """
@@ -71,10 +75,10 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
             WITH RECURSIVE asked AS (
                 SELECT ?::integer AS space, ?::timestamptz AS moment, ?::bigint AS earlier, ?::bigint AS present,
                        ?::bigint[] AS above, ?::bigint AS parent, ?::text COLLATE "C" AS key,
-                       ?::text COLLATE "C" AS path, ?::integer AS names),
+                       ?::text COLLATE "C" AS path, ?::integer AS names, ?::bigint AS max_bytes),
             given AS MATERIALIZED (
                 SELECT * FROM asked
-                 WHERE (%5$s) <= (SELECT LEAST(row_limit, %6$d) FROM directory.space WHERE space = asked.space)),
+                 WHERE (%5$s) <= (SELECT LEAST(row_limit, max_bytes) FROM directory.space WHERE space = asked.space)),
             past (entry, parent, key, path, names, is_shared) AS (
                 SELECT earlier, parent, key, path, names, %1$s FROM given WHERE earlier IS NOT NULL
                  UNION ALL
@@ -137,7 +141,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
                                           OFFSET 0)) AS back ON true
                  WHERE COALESCE(located.key, now_key) <> '/')
             """.formatted(isShared("ANY (above || earlier)"), isShared("child.entry"), isShared("ANY (there.entries)"),
-            FilePath.MAX_NAMES, PATH_BYTES, MAX_PATH_BYTES);
+            FilePath.MAX_NAMES, PATH_BYTES);
     /** A query on {@link #WITH_DIFFERENCE} for why the rewind is impossible; see {@link #refusal}. */
     static final String OBSTACLES = """
             SELECT 'loop' AS obstacle FROM difference, given WHERE entry = ANY (above)
@@ -148,18 +152,23 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
              WHERE to_key <> '' AND (names > %d OR octet_length(rtrim(difference.path, '/')) > %d)"""
             .formatted(FilePath.MAX_NAMES, FilePath.MAX_BYTES);
 
-    /** Compares the folder that has or had this path. Throws FILE_NOT_FOUND if there is neither. */
-    static Comparison of(Past past, FilePath folder, Caller caller) throws SQLException {
+    /**
+     * Compares the folder that has or had this path. Throws FILE_NOT_FOUND if there is neither.
+     *
+     * @param diskRoom the bytes that the directory's disk has left
+     */
+    static Comparison of(Past past, FilePath folder, Caller caller, long diskRoom) throws SQLException {
+        long maxPathBytes = Longs.constrainToRange(diskRoom / DISK_DIVISOR, MIN_PATH_BYTES, MAX_PATH_BYTES);
         Connection connection = past.connection();
         Found found = PathLookup.find(connection, folder, caller);
         Optional<Long> present = Optional.of(found).filter(Found::exists).map(Found::last);
         Optional<Long> earlier = present.isEmpty() ? Optional.of(past.require(folder)) : past.find(folder);
         Optional<FilePath> oldPath = earlier.isEmpty() ? past.pathOf(found.last()) : Optional.empty();
         if (oldPath.isEmpty()) {
-            return new Comparison(past, earlier, present, found);
+            return new Comparison(past, earlier, present, found, maxPathBytes);
         }
         return new Comparison(past, present, present,
-                PathLookup.find(connection, wayBack(past, found, oldPath.get()).orElse(folder), caller));
+                PathLookup.find(connection, wayBack(past, found, oldPath.get()).orElse(folder), caller), maxPathBytes);
     }
 
     /** The path that the folder gets if it moves back to its old parent and name; empty if that is not possible. */
@@ -181,13 +190,14 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
         return Stream.concat(Stream.of(past.space(), past.moment(), earlier.orElse(null), present.orElse(null),
                 Sql.array(past.connection(), "bigint", above, entry -> entry),
                 hasParent ? above.get(above.size() - 1) : null, path.isTop() ? "/" : path.key(), path.toString(),
-                path.keys().size()), Stream.of(more)).toArray();
+                path.keys().size(), maxPathBytes), Stream.of(more)).toArray();
     }
 
     /** The error for a row of {@link #OBSTACLES}. */
     static RuntimeException refusal(String obstacle) {
         if (obstacle.equals("size")) {
-            return MALFORMED.because("the paths in this folder are too many or too long; rewind the folders in it");
+            return MALFORMED.because("the paths in this folder are too many or too long for the quota or for the "
+                    + "free disk space; rewind the folders in it");
         }
         return MALFORMED.because((obstacle.equals("loop") ? "this folder is now inside one that it contained then"
                 : "some paths would become too long, because this folder has moved since")

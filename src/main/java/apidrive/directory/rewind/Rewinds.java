@@ -140,7 +140,7 @@ public final class Rewinds {
     /** Returns what {@link #start} would change. */
     public Preview preview(FilePath folder, Instant moment, Caller caller, Preview.Query query) {
         return comparisons.run(() -> read(folder, moment, caller, past -> TimeLimit.extend(past.connection(),
-                MAX_COMPARISON, same -> Preview.of(Comparison.of(past, folder, caller), query))));
+                MAX_COMPARISON, same -> Preview.of(compare(past, folder, caller), query))));
     }
 
     /**
@@ -151,12 +151,12 @@ public final class Rewinds {
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
-        read(folder, moment, caller, past -> Comparison.of(past, folder, caller));  // checks the rights and the path
+        read(folder, moment, caller, past -> compare(past, folder, caller));  // checks the rights and the path
         stopIfBeforeReset(folder.space(), caller);
         planBudget.await(caller.owner().id());
         Rewind rewind = comparisons.run(() -> {
             planBudget.requireShortWait(caller.owner().id());
-            if (read(folder, moment, caller, past -> needsParent(Comparison.of(past, folder, caller), folder))) {
+            if (read(folder, moment, caller, past -> needsParent(compare(past, folder, caller), folder))) {
                 directory.createFolder(folder.parent(), caller);
             }
             return database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same ->
@@ -173,6 +173,10 @@ public final class Rewinds {
             }
         }
         return rewind;
+    }
+
+    private Comparison compare(Past past, FilePath folder, Caller caller) throws SQLException {
+        return Comparison.of(past, folder, caller, directory.diskRoom());
     }
 
     /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */
@@ -225,7 +229,7 @@ public final class Rewinds {
     private Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
         Connection connection = past.connection();
         requireReserves(past, folder);
-        Comparison comparison = Comparison.of(past, folder, caller);
+        Comparison comparison = compare(past, folder, caller);
         if (Sql.run(connection, START, past.space(), folder.toString(), comparison.target().path().toString(),
                 past.moment(), now, caller.name(), caller.client(), caller.account().orElse(null)) == 0) {
             return requireSame(find(connection, folder.space()), folder, past.moment());

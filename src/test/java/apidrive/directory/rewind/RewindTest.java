@@ -196,6 +196,20 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void compares_only_a_small_folder_while_the_disk_is_full() {
+        for (int branch = 0; branch < 4; branch++) {
+            directory.createFolder(path("ada/top/" + branch + "/" + ("x".repeat(40) + "/").repeat(90)), ada);
+        }
+        Instant moment = directory.now();
+        Rewinds onFullDisk = new Rewinds(new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> { },
+                (change, action) -> { }, () -> 0), runner);
+
+        assertThatThrownBy(() -> onFullDisk.start(path("ada/"), moment, ada)).hasMessageContaining("free disk space");
+        assertThat(onFullDisk.start(path("ada/top/0/"), moment, ada).skipped()).isZero();
+        assertThat(rewinds.start(path("ada/"), moment, ada).skipped()).isZero();
+    }
+
+    @Test
     void never_puts_a_folder_where_something_in_it_has_too_long_a_path() {
         String deep = "ada/" + "d/".repeat(90);
         String elsewhere = "ada/" + "e/".repeat(90);
