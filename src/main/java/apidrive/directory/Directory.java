@@ -113,6 +113,7 @@ public final class Directory {
 
     /** Checks that a file or folder can be copied or moved to another space, before its bytes are copied. */
     public void requireSource(FilePath path, FilePath to, Caller caller, Precondition condition, boolean isMove) {
+        rowLimit.onFullDisk().require(Action.COPY, path, caller);
         database.inSnapshot(connection -> {
             Found source = FileLookup.requireRead(connection, path, caller);
             condition.require(FileLookup.ifFile(connection, source));

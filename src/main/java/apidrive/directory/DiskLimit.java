@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
+import apidrive.common.owner.Owner;
 import apidrive.directory.right.Caller;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -15,24 +16,20 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
  * Keeps rows from using up the disk space that PostgreSQL needs to run. The limits of spaces do not ensure that: they
  * can add up to more than the disk, and indexes can take much more than is counted. Thread-safe.
  *
- * <p>While the disk is full, each owner may write a few rows a day. A list of forbidden actions was rejected: the same
- * action can close a bucket, or store large rules in it.
+ * <p>While the disk is full, each account may write a few rows a day, and so may all strangers together. A list of
+ * forbidden actions was rejected: the same action can close a bucket, or store large rules in it.
  */
 final class DiskLimit {
     private static final long DAILY_BYTES = 1 << 20;  // about 700 small files
-    private static final int MAX_ALLOWANCES = 10_000;
-    /** These have an allowance of their own, which only the deletions that free nothing use up. */
-    private static final Set<Action> DELETIONS = Set.of(Action.TRASH, Action.DELETE);
-    private static final Set<Action> UNLIMITED =
-            Set.of(Action.PURGE, Action.PRUNE, Action.UNSHARE, Action.READ, Action.REWIND);
+    private static final int MAX_OWNERS = 10_000;
+    private static final Set<Action> UNLIMITED = Set.of(Action.PURGE, Action.CHANGE_LOCK, Action.REWIND);
+    /** Only the work shows whether one of these frees space, as an abort does, or adds rows, as a marker does. */
+    private static final Set<Action> MAY_FREE = Set.of(Action.TRASH, Action.DELETE, Action.UPLOAD);
     /** For a folder, one of these could fill the disk before it is counted. */
     private static final Set<Action> COPIES = Set.of(Action.COPY, Action.TRANSFER, Action.REPLACE);
 
-    private record Allowance(String owner, boolean isForDeletions) {
-    }
-
     private final BooleanSupplier isDiskFull;
-    private final LoadingCache<Allowance, AtomicLong> usedBytes = Caffeine.newBuilder().maximumSize(MAX_ALLOWANCES)
+    private final LoadingCache<String, AtomicLong> usedBytes = Caffeine.newBuilder().maximumSize(MAX_OWNERS)
             .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(any -> new AtomicLong());
 
     DiskLimit(BooleanSupplier isDiskFull) {
@@ -41,25 +38,35 @@ final class DiskLimit {
 
     /** Throws NO_FREE_SLOT if this change must not begin. */
     void require(Action action, FilePath path, Caller caller) {
-        if (isLimited(action) && (path.isFolder() && COPIES.contains(action)
-                || usedBytes(action, caller).get() > DAILY_BYTES)) {
-            throw NO_FREE_SLOT.because("the disk of the server is full, so it accepts only a few small changes; ask "
-                    + "the administrator for more space");
+        if (MAY_FREE.contains(action) || !isLimited(action, caller)) {
+            return;
+        }
+        if (path.isFolder() && COPIES.contains(action) || usedBytes(caller).get() > DAILY_BYTES) {
+            throw full();
         }
     }
 
-    /** Counts a change after its work, also if it is then rolled back. */
+    /** Counts a change after its work. Throws NO_FREE_SLOT if it adds rows, and the allowance was used up before. */
     void add(Action action, Change change) {
-        if ((!DELETIONS.contains(action) || change.rows().needsReserve()) && isLimited(action)) {
-            usedBytes(action, change.caller()).addAndGet(change.rows().writtenBytes());
+        long bytes = change.rows().writtenBytes();
+        boolean isDeletion = action == Action.TRASH || action == Action.DELETE;
+        boolean addsRows = isDeletion ? change.rows().needsReserve() : bytes > 0;
+        if (addsRows && isLimited(action, change.caller())
+                && usedBytes(change.caller()).getAndAdd(bytes) > DAILY_BYTES) {
+            throw full();
         }
     }
 
-    private boolean isLimited(Action action) {
-        return !UNLIMITED.contains(action) && isDiskFull.getAsBoolean();
+    private boolean isLimited(Action action, Caller caller) {
+        return !UNLIMITED.contains(action) && !caller.equals(Caller.LIFECYCLE) && isDiskFull.getAsBoolean();
     }
 
-    private AtomicLong usedBytes(Action action, Caller caller) {
-        return usedBytes.get(new Allowance(caller.owner().id(), DELETIONS.contains(action)));
+    private AtomicLong usedBytes(Caller caller) {
+        return usedBytes.get(caller.owner().isStranger() ? Owner.STRANGERS : caller.owner().id());
+    }
+
+    private static RuntimeException full() {
+        return NO_FREE_SLOT.because("the disk of the server is full, so it accepts only a few small changes; ask the "
+                + "administrator for more space");
     }
 }

@@ -456,13 +456,20 @@ class RowLimitTest {
     void on_a_full_disk_each_owner_writes_a_few_rows_and_can_still_delete() {
         isDiskFull = true;
         FilePath file = put("bucket/key");
+        buckets.setVersioning("ada", "bucket", ada, true);
+        Multiparts uploads = new Multiparts(directory, runner);
+        Multipart.Settings settings = new Multipart.Settings(Label.NONE, Map.of(), Map.of(), Optional.empty(), false);
+        Multipart upload = uploads.start(KEY, ada, settings);
 
         assertThatThrownBy(() -> IntStream.range(0, 300).forEach(i -> directory.put(path("large" + i), ada,
                 Precondition.NONE, draft(Map.of("a", noise(4_000)))))).matches(NO_FREE_SLOT::matches);
 
         assertThatThrownBy(() -> directory.requirePut(file, ada, Precondition.NONE)).matches(NO_FREE_SLOT::matches);
         assertThatThrownBy(() -> buckets.createWithObjectLock("ada", "locked", ada)).matches(NO_FREE_SLOT::matches);
-        deleteKey(KEY, Optional.empty());
+        assertThatThrownBy(() -> uploads.start(KEY, ada, settings)).matches(NO_FREE_SLOT::matches);
+        assertThatThrownBy(() -> deleteKey(KEY, Optional.empty())).matches(NO_FREE_SLOT::matches);
+        uploads.abort("ada", upload.id(), ada);
+        trash.addMoved(file, ada, Precondition.NONE);
         directory.createFolder(path("of another owner/"), ROOT);
         isDiskFull = false;
         put("later");
