@@ -1,9 +1,11 @@
 package apidrive.directory;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.LongSupplier;
 
 import apidrive.common.tree.Label;
 import apidrive.directory.log.ChangeTable;
@@ -22,6 +24,7 @@ public final class AddedRows {
     private long logBytes;
     private long rewrittenBytes;
     private boolean needsReserve;
+    private LongSupplier maxBulkBytes = () -> Long.MAX_VALUE;
 
     /** Counts rows, and texts in new or existing rows. */
     public void add(int rows, String... texts) {
@@ -38,7 +41,7 @@ public final class AddedRows {
 
     /**
      * Counts many rows before they are written. Throws QUOTA_EXCEEDED unless the space has room for them, and for the
-     * rows counted so far.
+     * rows counted so far; NO_FREE_SLOT unless the disk has.
      */
     public void requireRoom(Connection connection, String space, Caller caller, long rows, long textBytes)
             throws SQLException {
@@ -48,6 +51,15 @@ public final class AddedRows {
         if (after.isFull()) {
             throw RowUsage.exceeded();
         }
+        if (bytes > maxBulkBytes.getAsLong()) {
+            throw NO_FREE_SLOT.because("the disk of the server has too little room to copy or move so many files at "
+                    + "once; choose fewer, or ask the administrator for more space");
+        }
+    }
+
+    /** Sets the most bytes for which {@link #requireRoom} finds room on the disk. */
+    void limitBulkTo(LongSupplier maxBytes) {
+        maxBulkBytes = maxBytes;
     }
 
     /** Notes that this change deletes a file or folder. With a long path, that can add more than it frees. */

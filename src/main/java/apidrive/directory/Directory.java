@@ -64,7 +64,7 @@ public final class Directory {
         this.database = database;
         this.clock = clock;
         this.diskRoom = diskRoom;
-        this.rowLimit = new RowLimit(() -> diskRoom.getAsLong() == 0);
+        this.rowLimit = new RowLimit(diskRoom);
         this.transactions = new Transactions(database, clock, restoreWindow, rowLimit, beforeChange, ownerCheck);
     }
 
@@ -104,7 +104,7 @@ public final class Directory {
                 condition.require(Optional.empty());
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
-            rowLimit.onFullDisk().require(Action.WRITE, path, caller);
+            rowLimit.ofDisk().require(Action.WRITE, caller);
             rowLimit.requireRoom(connection, path.space(), caller);
             return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, file)
                     : Spaces.quotaBound(connection, path.space());
@@ -113,7 +113,6 @@ public final class Directory {
 
     /** Checks that a file or folder can be copied or moved to another space, before its bytes are copied. */
     public void requireSource(FilePath path, FilePath to, Caller caller, Precondition condition, boolean isMove) {
-        rowLimit.onFullDisk().require(Action.COPY, path, caller);
         database.inSnapshot(connection -> {
             Found source = FileLookup.requireRead(connection, path, caller);
             condition.require(FileLookup.ifFile(connection, source));

@@ -5,7 +5,7 @@ import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 import apidrive.common.owner.Owner;
 import apidrive.directory.right.Caller;
@@ -25,23 +25,28 @@ final class DiskLimit {
     private static final Set<Action> UNLIMITED = Set.of(Action.PURGE, Action.CHANGE_LOCK, Action.REWIND);
     /** Only the work shows whether one of these frees space, as an abort does, or adds rows, as a marker does. */
     private static final Set<Action> MAY_FREE = Set.of(Action.TRASH, Action.DELETE, Action.UPLOAD);
-    /** For a folder, one of these could fill the disk before it is counted. */
-    private static final Set<Action> COPIES = Set.of(Action.COPY, Action.TRANSFER, Action.REPLACE);
+    /** Jobs index new names later. This leaves them room for what one client can write at once. */
+    private static final long ROOM_FOR_JOBS = 256 << 20;
+    private static final int DISK_BYTES_PER_BYTE = 8;  // rows of long names take about five, with all indexes
+    private static final long MIN_BULK_BYTES = 64 << 10;
 
-    private final BooleanSupplier isDiskFull;
+    private final LongSupplier room;
     private final LoadingCache<String, AtomicLong> usedBytes = Caffeine.newBuilder().maximumSize(MAX_OWNERS)
             .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(any -> new AtomicLong());
 
-    DiskLimit(BooleanSupplier isDiskFull) {
-        this.isDiskFull = isDiskFull;
+    /** {@code room} returns the bytes that the disk has left; at 0 it is full. */
+    DiskLimit(LongSupplier room) {
+        this.room = room;
+    }
+
+    /** Returns the most bytes of rows that one copy, or one move to another space, may write now. */
+    long maxBulkBytes() {
+        return Math.max(MIN_BULK_BYTES, (room.getAsLong() - ROOM_FOR_JOBS) / DISK_BYTES_PER_BYTE);
     }
 
     /** Throws NO_FREE_SLOT if this change must not begin. */
-    void require(Action action, FilePath path, Caller caller) {
-        if (MAY_FREE.contains(action) || !isLimited(action, caller)) {
-            return;
-        }
-        if (path.isFolder() && COPIES.contains(action) || usedBytes(caller).get() > DAILY_BYTES) {
+    void require(Action action, Caller caller) {
+        if (!MAY_FREE.contains(action) && isLimited(action, caller) && usedBytes(caller).get() > DAILY_BYTES) {
             throw full();
         }
     }
@@ -58,7 +63,7 @@ final class DiskLimit {
     }
 
     private boolean isLimited(Action action, Caller caller) {
-        return !UNLIMITED.contains(action) && !caller.equals(Caller.LIFECYCLE) && isDiskFull.getAsBoolean();
+        return !UNLIMITED.contains(action) && !caller.equals(Caller.LIFECYCLE) && room.getAsLong() == 0;
     }
 
     private AtomicLong usedBytes(Caller caller) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 import apidrive.common.sql.Database;
 import apidrive.directory.right.Caller;
@@ -79,12 +79,12 @@ final class RowLimit {
     private final Map<String, Meter> meters = new ConcurrentHashMap<>();
     private final DiskLimit diskLimit;
 
-    RowLimit(BooleanSupplier isDiskFull) {
-        this.diskLimit = new DiskLimit(isDiskFull);
+    RowLimit(LongSupplier diskRoom) {
+        this.diskLimit = new DiskLimit(diskRoom);
     }
 
-    /** The limit that applies in addition while the disk is full. */
-    DiskLimit onFullDisk() {
+    /** The limit that applies to all spaces together. */
+    DiskLimit ofDisk() {
         return diskLimit;
     }
 

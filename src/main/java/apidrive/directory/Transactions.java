@@ -84,7 +84,7 @@ public final class Transactions {
         FilePath first = paths.get(0);
         List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
         if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
-            rowLimit.onFullDisk().require(action, first, caller);
+            rowLimit.ofDisk().require(action, caller);
             SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
             shared.run(first.space(), queued);
             if (queued.outcome().isPresent()) {
@@ -106,7 +106,7 @@ public final class Transactions {
         AtomicInteger attempts = new AtomicInteger();
         return inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
-            rowLimit.onFullDisk().require(action, path, caller);
+            rowLimit.ofDisk().require(action, caller);
             boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
                 SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -139,6 +139,7 @@ public final class Transactions {
     /** Runs the work of one transaction, and counts its rows against the write budget, also if it fails. */
     private <T> T countingWrites(List<Change> changes, FilePath path, Database.Work<T> work) throws SQLException {
         String owner = changes.get(0).caller().owner().id();
+        changes.forEach(change -> change.rows().limitBulkTo(rowLimit.ofDisk()::maxBulkBytes));
         try {
             return work.on(changes.get(0).connection());
         } catch (SQLException e) {
@@ -180,7 +181,7 @@ public final class Transactions {
         ownerCheck.beforeTransferTo(to.space(), caller.owner());
         CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
-            rowLimit.onFullDisk().require(Action.COPY, from, caller);  // it writes all rows again
+            rowLimit.ofDisk().require(Action.MOVE, caller);
             CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);

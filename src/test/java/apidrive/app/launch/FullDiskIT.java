@@ -128,18 +128,16 @@ class FullDiskIT {
     }
 
     private static void refusesRowsBeforeTheyFillTheDisk() throws Exception {
-        owner().put(FILES + "folder/", "").is(201);
+        for (int branch = 0; branch < 4; branch++) {
+            owner().put(FILES + "folder/" + branch + "/" + "a/".repeat(90), "").is(201);
+        }
 
-        soon().untilAsserted(() -> {  // a checkpoint may free some space
-            resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + MARGIN_BYTES / 2 - FILE_BYTES);
-            assertThat(owner().post(FILES + "folder/?copy=copy/").is(507).text()).contains("disk");
-        });
-        owner().put(FILES + "other/", "").is(201);
-        owner().delete(FILES + "folder/").is(204);
-        assertReadable(0);
+        resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + 2 * MARGIN_BYTES);
+        assertThat(owner().post(FILES + "folder/?copy=copy/").is(507).text()).contains("disk");
+        owner().post(FILES + "folder/?move=renamed/").ok();
 
         resize(1 << 30);
-        owner().post(FILES + "other/?copy=later/").ok();
+        owner().post(FILES + "renamed/?copy=copy/").ok();
     }
 
     private static void start() throws Exception {
