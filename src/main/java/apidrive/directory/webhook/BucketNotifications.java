@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.directory.Bucket;
 import apidrive.directory.right.Caller;
@@ -21,6 +22,7 @@ import apidrive.directory.store.StoreRows;
  */
 public final class BucketNotifications {
     private final Database database;
+    private final WriteBudget writeBudget = new WriteBudget();
 
     public BucketNotifications(Database database) {
         this.database = database;
@@ -33,9 +35,10 @@ public final class BucketNotifications {
 
     /**
      * Replaces all filters. A webhook that {@code filtersByArn} lacks stays, without filters. Throws MALFORMED for an
-     * unknown ARN.
+     * unknown ARN, and BUSY.
      */
     public void set(String space, String bucket, Map<String, List<EventFilter>> filtersByArn, Caller caller) {
+        EventFilter.charge(writeBudget, caller, filtersByArn.values().stream().flatMap(List::stream));
         database.run(connection -> {
             List<Webhook> webhooks = find(connection, space, bucket, caller);
             if (!webhooks.stream().map(Webhook::arn).toList().containsAll(filtersByArn.keySet())) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
@@ -59,6 +60,7 @@ public final class Webhooks {
 
     private final Directory directory;
     private final Database database;
+    private final WriteBudget writeBudget = new WriteBudget();
     private final Predicate<Caller> mayAdd;
 
     /** {@code mayAdd} says whether the policy of the drive lets a caller make the nodes call an address. */
@@ -120,9 +122,10 @@ public final class Webhooks {
         return database.inSnapshot(connection -> find(connection, space, id, caller));
     }
 
-    /** Sets the values that are present, and ends any wait for the next attempt. */
+    /** Sets the values that are present, and ends any wait for the next attempt. Throws BUSY. */
     public void update(String space, UUID id, Optional<Boolean> isPaused, Optional<List<EventFilter>> filters,
             Caller caller) {
+        filters.ifPresent(all -> EventFilter.charge(writeBudget, caller, all.stream()));
         database.run(connection -> update(connection, find(connection, space, id, caller), isPaused, filters, caller));
     }
 

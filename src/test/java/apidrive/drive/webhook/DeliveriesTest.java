@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import apidrive.common.batch.FixedClient;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.backup.RestoreRows;
@@ -19,6 +22,7 @@ import apidrive.directory.log.Fold;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.webhook.BucketNotifications;
 import apidrive.directory.webhook.Deliveries;
 import apidrive.directory.webhook.EventFilter;
 import apidrive.directory.webhook.EventFilter.Kind;
@@ -244,6 +248,21 @@ class DeliveriesTest extends RowsOnly {
                         .extracting("problem").hasToString("MALFORMED");
             }
             assertThat(strict.test(allowed).orElseThrow()).contains("private");
+        }
+    }
+
+    @Test
+    void a_client_that_sends_many_large_filters_must_wait() {
+        List<EventFilter> many = Collections.nCopies(300_000,
+                new EventFilter("", EventFilter.ALL.kinds(), "a".repeat(1_000), ""));
+        BucketNotifications notifications = new BucketNotifications(runner);
+
+        for (Runnable change : List.<Runnable>of(() -> notifications.set("ada", "none", Map.of("", many), ada),
+                () -> webhooks.update("ada", UUID.randomUUID(), Optional.empty(), Optional.of(many), ada))) {
+            new FixedClient("a", "").serve(() -> {
+                assertThatThrownBy(change::run).hasMessageNotContaining("many large changes");
+                return assertThatThrownBy(change::run).hasMessageContaining("many large changes");
+            });
         }
     }
 
