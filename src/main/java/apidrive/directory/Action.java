@@ -70,4 +70,8 @@ public enum Action {
             case UNSHARE, READ, REWIND -> true;
         };
     }
+
+    boolean isDeletion() {
+        return this == TRASH || this == DELETE || this == PURGE;
+    }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.function.LongSupplier;
 
 import apidrive.common.tree.Label;
 import apidrive.directory.log.ChangeTable;
@@ -20,11 +19,15 @@ public final class AddedRows {
     /** Up to this length of its folder's path, deleting an entry logs about as many bytes as the entry had. */
     private static final int SHORT_PATH_BYTES = 256;
 
+    private final DiskLimit diskLimit;
     private long bytes;
     private long logBytes;
     private long rewrittenBytes;
     private boolean needsReserve;
-    private LongSupplier maxBulkBytes = () -> Long.MAX_VALUE;
+
+    AddedRows(DiskLimit diskLimit) {
+        this.diskLimit = diskLimit;
+    }
 
     /** Counts rows, and texts in new or existing rows. */
     public void add(int rows, String... texts) {
@@ -51,15 +54,7 @@ public final class AddedRows {
         if (after.isFull()) {
             throw RowUsage.exceeded();
         }
-        if (bytes > maxBulkBytes.getAsLong()) {
-            throw NO_FREE_SLOT.because("the disk of the server has too little room to copy or move so many files at "
-                    + "once; choose fewer, or ask the administrator for more space");
-        }
-    }
-
-    /** Sets the most bytes for which {@link #requireRoom} finds room on the disk. */
-    void limitBulkTo(LongSupplier maxBytes) {
-        maxBulkBytes = maxBytes;
+        diskLimit.requireRoomForBulk(bytes);
     }
 
     /** Notes that this change deletes a file or folder. With a long path, that can add more than it frees. */
@@ -120,6 +115,13 @@ public final class AddedRows {
 
     void addName(String key) {
         bytes += (long) RowUsage.NAME_COPIES * length(key);
+    }
+
+    /** Counts these rows against the limit of the disk, unless the change only frees space. Throws NO_FREE_SLOT. */
+    void chargeDisk(Action action, Caller caller) {
+        if (!action.isDeletion() || needsReserve) {
+            diskLimit.add(action, caller, writtenBytes());
+        }
     }
 
     long bytes() {

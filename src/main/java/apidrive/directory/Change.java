@@ -52,7 +52,7 @@ public final class Change {
     private final EncryptionRule encryption;
     private final Map<FilePath, LockedPath> lockedEarly = new HashMap<>();
     private final List<PendingRows> pending = new ArrayList<>();
-    private final AddedRows rows = new AddedRows();
+    private final AddedRows rows;
     private final List<Owner> ownersOfMoved = new ArrayList<>();
     private Quota.Growth growth = Quota.Growth.NONE;
 
@@ -61,12 +61,13 @@ public final class Change {
      * @param locked the paths that the transaction has locked for this change
      */
     Change(Optional<Connection> own, boolean isExclusive, Caller caller, ChangeTime time, EncryptionRule encryption,
-            List<LockedPath> locked) {
+            List<LockedPath> locked, DiskLimit diskLimit) {
         this.own = own;
         this.isExclusive = isExclusive;
         this.caller = caller;
         this.time = time;
         this.encryption = encryption;
+        this.rows = new AddedRows(diskLimit);
         locked.forEach(path -> lockedEarly.put(path.path(), path));
     }
 

@@ -36,8 +36,7 @@ public final class Directory {
     private final Database database;
     private final Supplier<NodeId> id;
     private final InstantSource clock;
-    private final LongSupplier diskRoom;
-    private final RowLimit rowLimit;
+    private final DiskLimit diskLimit;
     private final Transactions transactions;
 
     /** What a transaction without a result does. */
@@ -56,21 +55,20 @@ public final class Directory {
      * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
-     * @param diskRoom      see {@link #diskRoom}
+     * @param diskRoom      see {@link DiskLimit#room}
      */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
             Runnable beforeChange, Transactions.OwnerCheck ownerCheck, LongSupplier diskRoom) {
         this.id = id;
         this.database = database;
         this.clock = clock;
-        this.diskRoom = diskRoom;
-        this.rowLimit = new RowLimit(diskRoom);
-        this.transactions = new Transactions(database, clock, restoreWindow, rowLimit, beforeChange, ownerCheck);
+        this.diskLimit = new DiskLimit(diskRoom);
+        this.transactions = new Transactions(database, clock, restoreWindow, diskLimit, beforeChange, ownerCheck);
     }
 
-    /** Returns the bytes that its disk has left, or {@link Long#MAX_VALUE}. At 0, changes can throw NO_FREE_SLOT. */
-    public long diskRoom() {
-        return diskRoom.getAsLong();
+    /** The limit because of which changes can throw NO_FREE_SLOT. */
+    public DiskLimit diskLimit() {
+        return diskLimit;
     }
 
     /** Returns a pin for the chunks of a new file. */
@@ -104,8 +102,7 @@ public final class Directory {
                 condition.require(Optional.empty());
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
-            rowLimit.ofDisk().require(Action.WRITE, caller);
-            rowLimit.requireRoom(connection, path.space(), caller);
+            transactions.requireRoom(connection, path.space(), caller);
             return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, file)
                     : Spaces.quotaBound(connection, path.space());
         });

@@ -19,7 +19,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
  * <p>While the disk is full, each account may write a few rows a day, and so may all strangers together. A list of
  * forbidden actions was rejected: the same action can close a bucket, or store large rules in it.
  */
-final class DiskLimit {
+public final class DiskLimit {
     private static final long DAILY_BYTES = 1 << 20;  // about 700 small files
     private static final int MAX_OWNERS = 10_000;
     private static final Set<Action> UNLIMITED = Set.of(Action.PURGE, Action.CHANGE_LOCK, Action.REWIND);
@@ -34,40 +34,52 @@ final class DiskLimit {
     private final LoadingCache<String, AtomicLong> usedBytes = Caffeine.newBuilder().maximumSize(MAX_OWNERS)
             .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(any -> new AtomicLong());
 
-    /** {@code room} returns the bytes that the disk has left; at 0 it is full. */
     DiskLimit(LongSupplier room) {
         this.room = room;
     }
 
-    /** Returns the most bytes of rows that one copy, or one move to another space, may write now. */
-    long maxBulkBytes() {
-        return Math.max(MIN_BULK_BYTES, (room.getAsLong() - ROOM_FOR_JOBS) / DISK_BYTES_PER_BYTE);
+    /** Returns the bytes that the disk has left: 0 if it is full, {@link Long#MAX_VALUE} if that is unknown. */
+    public long room() {
+        return room.getAsLong();
     }
 
-    /** Throws NO_FREE_SLOT if this change must not begin. */
+    /** Throws NO_FREE_SLOT unless one copy, or one move to another space, may write so many bytes of rows now. */
+    void requireRoomForBulk(long bytes) {
+        if (bytes > MIN_BULK_BYTES && bytes > (room() - ROOM_FOR_JOBS) / DISK_BYTES_PER_BYTE) {
+            throw NO_FREE_SLOT.because("the disk of the server has too little room to copy or move so many files at "
+                    + "once; choose fewer, or ask the administrator for more space");
+        }
+    }
+
+    /** Throws NO_FREE_SLOT if this change must not begin. Measures the disk only if the allowance is used up. */
     void require(Action action, Caller caller) {
-        if (!MAY_FREE.contains(action) && isLimited(action, caller) && usedBytes(caller).get() > DAILY_BYTES) {
+        AtomicLong used = usedBytes.getIfPresent(owner(caller));
+        if (used != null && used.get() > DAILY_BYTES && !MAY_FREE.contains(action) && isLimited(action, caller)
+                && room() == 0) {
             throw full();
         }
     }
 
-    /** Counts a change after its work. Throws NO_FREE_SLOT if it adds rows, and the allowance was used up before. */
-    void add(Action action, Change change) {
-        long bytes = change.rows().writtenBytes();
-        boolean isDeletion = action == Action.TRASH || action == Action.DELETE;
-        boolean addsRows = isDeletion ? change.rows().needsReserve() : bytes > 0;
-        if (addsRows && isLimited(action, change.caller())
-                && usedBytes(change.caller()).getAndAdd(bytes) > DAILY_BYTES) {
+    /** Counts the rows of a change after its work. Throws like {@link #add(Caller, long)}. */
+    void add(Action action, Caller caller, long bytes) {
+        if (isLimited(action, caller)) {
+            add(caller, bytes);
+        }
+    }
+
+    /** Counts bytes of rows while the disk is full. Throws NO_FREE_SLOT if the allowance was used up before. */
+    public void add(Caller caller, long bytes) {
+        if (bytes > 0 && room() == 0 && usedBytes.get(owner(caller)).getAndAdd(bytes) > DAILY_BYTES) {
             throw full();
         }
     }
 
-    private boolean isLimited(Action action, Caller caller) {
-        return !UNLIMITED.contains(action) && !caller.equals(Caller.LIFECYCLE) && room.getAsLong() == 0;
+    private static boolean isLimited(Action action, Caller caller) {
+        return !UNLIMITED.contains(action) && !caller.equals(Caller.LIFECYCLE);
     }
 
-    private AtomicLong usedBytes(Caller caller) {
-        return usedBytes.get(caller.owner().isStranger() ? Owner.STRANGERS : caller.owner().id());
+    private static String owner(Caller caller) {
+        return caller.owner().isStranger() ? Owner.STRANGERS : caller.owner().id();
     }
 
     private static RuntimeException full() {

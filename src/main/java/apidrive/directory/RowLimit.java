@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 import apidrive.common.sql.Database;
 import apidrive.directory.right.Caller;
@@ -52,7 +51,7 @@ final class RowLimit {
 
         /** Charges a change to its space. Call it last: it may lock a row until the commit. Throws QUOTA_EXCEEDED. */
         void add(Connection connection, Change change, String space, Action action) throws SQLException {
-            diskLimit.add(action, change);
+            change.rows().chargeDisk(action, change.caller());
             long bytes = change.rows().bytes();
             if (bytes == 0) {
                 return;
@@ -77,16 +76,6 @@ final class RowLimit {
     }
 
     private final Map<String, Meter> meters = new ConcurrentHashMap<>();
-    private final DiskLimit diskLimit;
-
-    RowLimit(LongSupplier diskRoom) {
-        this.diskLimit = new DiskLimit(diskRoom);
-    }
-
-    /** The limit that applies to all spaces together. */
-    DiskLimit ofDisk() {
-        return diskLimit;
-    }
 
     /** Runs a transaction. If it is rolled back, so are its reports, and a later one reports their bytes again. */
     <T> T inTransaction(Database database, Work<T> work) {
@@ -122,7 +111,7 @@ final class RowLimit {
         if (action == Action.REWIND) {
             return;  // a batch must not fail; it has checked the rows before
         }
-        boolean isDeletion = action == Action.TRASH || action == Action.DELETE || action == Action.PURGE;
+        boolean isDeletion = action.isDeletion();
         usage.requireOwnerFrom(isDeletion ? OTHERS_DELETE : RowUsage.OTHERS_ADD, connection, space,
                 change.caller());
         if (isDeletion && (!change.rows().needsReserve() || change.caller().isAdministrator())) {

@@ -91,13 +91,16 @@ final class SharedTransactions {
     private final InstantSource clock;
     private final Duration restoreWindow;
     private final RowLimit rowLimit;
+    private final DiskLimit diskLimit;
     private final Combiner<Queued<?>> combiner = new Combiner<>(MAX_PATHS, MAX_WAIT);
 
-    SharedTransactions(Database database, InstantSource clock, Duration restoreWindow, RowLimit rowLimit) {
+    SharedTransactions(Database database, InstantSource clock, Duration restoreWindow, RowLimit rowLimit,
+            DiskLimit diskLimit) {
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
         this.rowLimit = rowLimit;
+        this.diskLimit = diskLimit;
     }
 
     /** Returns when a transaction with this change has ended. Throws if this thread gets no connection. */
@@ -167,7 +170,7 @@ final class SharedTransactions {
             List<LockedPath> own = queued.requests.stream().map(paths::get).toList();
             List<FilePath> claims = own.stream().map(LockedPath::claim).toList();
             Change change = new Change(Optional.empty(), false, queued.requests.get(0).caller(), time,
-                    own.get(0).encryption(), own);
+                    own.get(0).encryption(), own, diskLimit);
             if (claims.stream().noneMatch(claimed::contains) && queued.decide(change)) {
                 claimed.addAll(claims);
                 accepted.put(queued, change);

@@ -57,21 +57,28 @@ public final class Transactions {
     private final Database database;
     private final InstantSource clock;
     private final Duration restoreWindow;
-    private final RowLimit rowLimit;
+    private final RowLimit rowLimit = new RowLimit();
+    private final DiskLimit diskLimit;
     private final Runnable beforeChange;
     private final OwnerCheck ownerCheck;
     private final WriteBudget writeBudget = new WriteBudget();
     private final SharedTransactions shared;
 
-    Transactions(Database database, InstantSource clock, Duration restoreWindow, RowLimit rowLimit,
+    Transactions(Database database, InstantSource clock, Duration restoreWindow, DiskLimit diskLimit,
             Runnable beforeChange, OwnerCheck ownerCheck) {
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
-        this.rowLimit = rowLimit;
+        this.diskLimit = diskLimit;
         this.beforeChange = beforeChange;
         this.ownerCheck = ownerCheck;
-        this.shared = new SharedTransactions(database, clock, restoreWindow, rowLimit);
+        this.shared = new SharedTransactions(database, clock, restoreWindow, rowLimit, diskLimit);
+    }
+
+    /** Refuses an upload before its bytes arrive, if the disk or the space has no room for its rows. */
+    void requireRoom(Connection connection, String space, Caller caller) throws SQLException {
+        diskLimit.require(Action.WRITE, caller);
+        rowLimit.requireRoom(connection, space, caller);
     }
 
     <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
@@ -84,7 +91,7 @@ public final class Transactions {
         FilePath first = paths.get(0);
         List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
         if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
-            rowLimit.ofDisk().require(action, caller);
+            diskLimit.require(action, caller);
             SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
             shared.run(first.space(), queued);
             if (queued.outcome().isPresent()) {
@@ -106,7 +113,7 @@ public final class Transactions {
         AtomicInteger attempts = new AtomicInteger();
         return inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
-            rowLimit.ofDisk().require(action, caller);
+            diskLimit.require(action, caller);
             boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
                 SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -139,7 +146,6 @@ public final class Transactions {
     /** Runs the work of one transaction, and counts its rows against the write budget, also if it fails. */
     private <T> T countingWrites(List<Change> changes, FilePath path, Database.Work<T> work) throws SQLException {
         String owner = changes.get(0).caller().owner().id();
-        changes.forEach(change -> change.rows().limitBulkTo(rowLimit.ofDisk()::maxBulkBytes));
         try {
             return work.on(changes.get(0).connection());
         } catch (SQLException e) {
@@ -181,7 +187,7 @@ public final class Transactions {
         ownerCheck.beforeTransferTo(to.space(), caller.owner());
         CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(caller.owner().id());
-            rowLimit.ofDisk().require(Action.MOVE, caller);
+            diskLimit.require(Action.MOVE, caller);
             CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
@@ -231,17 +237,17 @@ public final class Transactions {
         }
     }
 
-    private static Change begin(Connection connection, boolean isExclusive, FilePath path, Caller caller,
+    private Change begin(Connection connection, boolean isExclusive, FilePath path, Caller caller,
             ChangeTime time) throws SQLException {
         return new Change(Optional.of(connection), isExclusive, caller, time,
-                EncryptionRule.check(connection, path, caller), List.of());
+                EncryptionRule.check(connection, path, caller), List.of(), diskLimit);
     }
 
-    private static Change begin(Connection connection, boolean isExclusive, List<Request> early, ChangeTime time)
+    private Change begin(Connection connection, boolean isExclusive, List<Request> early, ChangeTime time)
             throws SQLException {
         List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, time.now()).values());
         return new Change(Optional.of(connection), isExclusive, early.get(0).caller(), time,
-                locked.get(0).encryption(), locked);
+                locked.get(0).encryption(), locked, diskLimit);
     }
 
     private static void charge(RowLimit.Charges charges, Change change, FilePath path, Action action)

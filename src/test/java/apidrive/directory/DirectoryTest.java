@@ -420,9 +420,9 @@ class DirectoryTest {
         assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
     }
 
-    private static Change changeOn(Connection writer) {
+    private Change changeOn(Connection writer) {
         return new Change(Optional.of(writer), false, CALLER, ChangeTime.start(() -> NOON, Duration.ZERO),
-                EncryptionRule.of(null), List.of());
+                EncryptionRule.of(null), List.of(), directory.diskLimit());
     }
 
     /** Begins a transaction that stops others after they have found a path and checked their rights. */

@@ -33,7 +33,7 @@ class SharedTransactionsTest extends RowsOnly {
     });
 
     private final SharedTransactions shared =
-            new SharedTransactions(runner, InstantSource.system(), WINDOW, new RowLimit(() -> Long.MAX_VALUE));
+            new SharedTransactions(runner, InstantSource.system(), WINDOW, new RowLimit(), directory.diskLimit());
 
     @Test
     void a_refused_change_leaves_nothing_and_does_not_touch_the_others() {

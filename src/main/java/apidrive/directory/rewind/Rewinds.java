@@ -176,7 +176,7 @@ public final class Rewinds {
     }
 
     private Comparison compare(Past past, FilePath folder, Caller caller) throws SQLException {
-        return Comparison.of(past, folder, caller, directory.diskRoom());
+        return Comparison.of(past, folder, caller, directory.diskLimit().room());
     }
 
     /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */
