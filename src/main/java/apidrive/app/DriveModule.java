@@ -260,8 +260,9 @@ final class DriveModule implements AutoCloseable {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
                 new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
-                new BucketGuests(database), new BucketNotifications(database), new Lifecycles(directory, database),
-                new BucketLocks(directory, database), new VersionLocks(directory, database), responder);
+                new BucketGuests(database), new BucketNotifications(directory, database),
+                new Lifecycles(directory, database), new BucketLocks(directory, database),
+                new VersionLocks(directory, database), responder);
         Optional<ConfiguredKey> configured = context.config().protocols().s3Key()
                 .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));
         return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.authenticator(),

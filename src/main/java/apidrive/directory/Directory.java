@@ -71,6 +71,14 @@ public final class Directory {
         return diskLimit;
     }
 
+    /**
+     * Waits until the caller may write rows of this size without a {@link #change}, and counts them like those of one.
+     * Call it outside a transaction. Throws BUSY and NO_FREE_SLOT.
+     */
+    public void admitWrite(Caller caller, long bytes) {
+        transactions.admitWrite(caller, bytes);
+    }
+
     /** Returns a pin for the chunks of a new file. */
     public UUID newPin() {
         return PinId.create(id.get());

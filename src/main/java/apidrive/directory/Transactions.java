@@ -102,6 +102,12 @@ public final class Transactions {
         return changeAlone(action, first, caller, requests, work);
     }
 
+    void admitWrite(Caller caller, long bytes) {
+        writeBudget.await(caller.owner().id());
+        diskLimit.add(caller, bytes);
+        writeBudget.add(caller.owner().id(), bytes);
+    }
+
     private void admit(Caller caller) {
         Client.requireNotCancelled();
         beforeChange.run();

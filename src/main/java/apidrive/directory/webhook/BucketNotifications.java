@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.directory.Bucket;
+import apidrive.directory.Directory;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.store.StoreRows;
@@ -21,10 +21,11 @@ import apidrive.directory.store.StoreRows;
  * member, with a key that is not limited. Methods throw BUCKET_NOT_FOUND, NOT_FOUND and FORBIDDEN. Thread-safe.
  */
 public final class BucketNotifications {
+    private final Directory directory;
     private final Database database;
-    private final WriteBudget writeBudget = new WriteBudget();
 
-    public BucketNotifications(Database database) {
+    public BucketNotifications(Directory directory, Database database) {
+        this.directory = directory;
         this.database = database;
     }
 
@@ -35,10 +36,10 @@ public final class BucketNotifications {
 
     /**
      * Replaces all filters. A webhook that {@code filtersByArn} lacks stays, without filters. Throws MALFORMED for an
-     * unknown ARN, and BUSY.
+     * unknown ARN, BUSY and NO_FREE_SLOT.
      */
     public void set(String space, String bucket, Map<String, List<EventFilter>> filtersByArn, Caller caller) {
-        EventFilter.charge(writeBudget, caller, filtersByArn.values().stream().flatMap(List::stream));
+        directory.admitWrite(caller, EventFilter.bytes(filtersByArn.values().stream().flatMap(List::stream)));
         database.run(connection -> {
             List<Webhook> webhooks = find(connection, space, bucket, caller);
             if (!webhooks.stream().map(Webhook::arn).toList().containsAll(filtersByArn.keySet())) {

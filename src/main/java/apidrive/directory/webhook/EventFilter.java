@@ -7,12 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.name.FileName;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.right.Caller;
 
 /**
  * Chooses events by their kind and the path of their file below the webhook's folder.
@@ -85,10 +83,8 @@ public record EventFilter(String id, List<Kind> kinds, String prefix, String suf
         return ((List<?>) document.get(name).orElseThrow()).stream().map(type::cast);
     }
 
-    /** Waits until the caller may write, and counts these filters against its budget. Throws BUSY. */
-    static void charge(WriteBudget budget, Caller caller, Stream<EventFilter> filters) {
-        budget.await(caller.owner().id());
-        budget.add(caller.owner().id(),
-                filters.mapToLong(one -> (one.id + one.prefix + one.suffix).getBytes(UTF_8).length).sum());
+    /** Returns the size of their texts. */
+    static long bytes(Stream<EventFilter> filters) {
+        return filters.mapToLong(one -> (one.id + one.prefix + one.suffix).getBytes(UTF_8).length).sum();
     }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
@@ -60,7 +59,6 @@ public final class Webhooks {
 
     private final Directory directory;
     private final Database database;
-    private final WriteBudget writeBudget = new WriteBudget();
     private final Predicate<Caller> mayAdd;
 
     /** {@code mayAdd} says whether the policy of the drive lets a caller make the nodes call an address. */
@@ -93,6 +91,7 @@ public final class Webhooks {
         if (draft.url().toString().length() > MAX_URL_LENGTH) {
             throw MALFORMED.because("the URL of a webhook has at most " + MAX_URL_LENGTH + " characters");
         }
+        directory.admitWrite(caller, EventFilter.bytes(draft.filters().stream()));
         Fold.catchUp(database, folder.space());
         return directory.change(Action.CONFIGURE, folder, caller, change -> {
             Connection connection = change.connection();
@@ -122,10 +121,10 @@ public final class Webhooks {
         return database.inSnapshot(connection -> find(connection, space, id, caller));
     }
 
-    /** Sets the values that are present, and ends any wait for the next attempt. Throws BUSY. */
+    /** Sets the values that are present, and ends any wait for the next attempt. Throws BUSY and NO_FREE_SLOT. */
     public void update(String space, UUID id, Optional<Boolean> isPaused, Optional<List<EventFilter>> filters,
             Caller caller) {
-        filters.ifPresent(all -> EventFilter.charge(writeBudget, caller, all.stream()));
+        filters.ifPresent(all -> directory.admitWrite(caller, EventFilter.bytes(all.stream())));
         database.run(connection -> update(connection, find(connection, space, id, caller), isPaused, filters, caller));
     }
 

@@ -255,15 +255,15 @@ class DeliveriesTest extends RowsOnly {
     void a_client_that_sends_many_large_filters_must_wait() {
         List<EventFilter> many = Collections.nCopies(300_000,
                 new EventFilter("", EventFilter.ALL.kinds(), "a".repeat(1_000), ""));
-        BucketNotifications notifications = new BucketNotifications(runner);
+        BucketNotifications notifications = new BucketNotifications(directory, runner);
 
-        for (Runnable change : List.<Runnable>of(() -> notifications.set("ada", "none", Map.of("", many), ada),
-                () -> webhooks.update("ada", UUID.randomUUID(), Optional.empty(), Optional.of(many), ada))) {
-            new FixedClient("a", "").serve(() -> {
-                assertThatThrownBy(change::run).hasMessageNotContaining("many large changes");
-                return assertThatThrownBy(change::run).hasMessageContaining("many large changes");
-            });
-        }
+        new FixedClient("a", "").serve(() -> {
+            assertThatThrownBy(() -> notifications.set("ada", "none", Map.of("", many), ada))
+                    .hasMessageNotContaining("many large changes");
+            assertThatThrownBy(() -> webhooks.update("ada", UUID.randomUUID(), Optional.empty(), Optional.of(many),
+                    ada)).hasMessageContaining("many large changes");
+            return assertThatThrownBy(() -> put(ada, "ada/file", 1)).hasMessageContaining("many large changes");
+        });
     }
 
     private UUID watch(String folder, EventFilter... filters) {
