@@ -127,6 +127,10 @@ public final class Directory {
                 LockedVersions.requireMovable(connection, source.space(), source.last());
             }
             FolderRows.requirePathsFit(connection, source.space(), source.last(), path, to);
+            diskLimit.require(Action.COPY, caller);
+            if (path.isFolder() && diskLimit.isLow()) {
+                diskLimit.requireRoomForBulk(FolderRows.copiedBytes(connection, source));
+            }
             return source;
         });
     }

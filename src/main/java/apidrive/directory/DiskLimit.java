@@ -43,6 +43,11 @@ public final class DiskLimit {
         return room.getAsLong();
     }
 
+    /** Whether the disk is so full that the size of a copy is worth counting in advance. */
+    boolean isLow() {
+        return room() < 2 * ROOM_FOR_JOBS;
+    }
+
     /** Throws NO_FREE_SLOT unless one copy, or one move to another space, may write so many bytes of rows now. */
     void requireRoomForBulk(long bytes) {
         if (bytes > MIN_BULK_BYTES && bytes > (room() - ROOM_FOR_JOBS) / DISK_BYTES_PER_BYTE) {

@@ -124,6 +124,18 @@ public final class FolderRows {
         }
     }
 
+    /** Returns the bytes of the rows in a copy of a folder, as far as one copy can go. */
+    static long copiedBytes(Connection connection, Found folder) throws SQLException {
+        Size size = size(connection, folder);
+        return (size.entries() + size.files()) * RowUsage.ROW_BYTES + size.textBytes();
+    }
+
+    private static Size size(Connection connection, Found folder) throws SQLException {
+        return Sql.first(connection, COUNT, row -> new Size(row.getLong(1), row.getLong(2),
+                RowUsage.NAME_COPIES * row.getLong(3) + row.getLong(4)),
+                folder.space(), folder.last(), folder.space(), folder.space(), MAX_COPIED + 1).orElseThrow();
+    }
+
     /** Throws MALFORMED if something in an entry would have a path with too many names or bytes at {@code to}. */
     static void requirePathsFit(Connection connection, int space, long entry, FilePath to) throws SQLException {
         if (!to.isFolder()) {
@@ -144,9 +156,7 @@ public final class FolderRows {
      */
     static long copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
-        Size size = Sql.first(change.connection(), COUNT, row -> new Size(row.getLong(1), row.getLong(2),
-                RowUsage.NAME_COPIES * row.getLong(3) + row.getLong(4)),
-                source.space(), source.last(), source.space(), source.space(), MAX_COPIED + 1).orElseThrow();
+        Size size = size(change.connection(), source);
         if (size.entries() > MAX_COPIED) {
             throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
                     + " files and folders must be copied in parts");

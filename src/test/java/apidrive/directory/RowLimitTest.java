@@ -475,6 +475,19 @@ class RowLimitTest {
         put("later");
     }
 
+    @Test
+    void on_a_full_disk_a_large_copy_to_another_space_does_not_begin() {
+        directory.createFolder(path("large/" + ("x".repeat(40) + "/").repeat(90)), ada);
+        directory.createFolder(path("large/" + ("y".repeat(40) + "/").repeat(90)), ada);
+        put("small/file");
+        FilePath copy = FilePath.parse("public", "copy/");
+        isDiskFull = true;
+
+        assertThatThrownBy(() -> directory.requireSource(path("large/"), copy, ada, Precondition.NONE, false))
+                .matches(NO_FREE_SLOT::matches);
+        directory.requireSource(path("small/"), copy, ada, Precondition.NONE, false);
+    }
+
     /** Shares the bucket with everybody, and returns a caller without an account. */
     private Caller guest(Right... rights) {
         new Shares(directory, runner, new MasterKey(new byte[32])).create(
