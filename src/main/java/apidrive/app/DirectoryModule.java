@@ -21,9 +21,11 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.connection.DirectoryCheck;
 import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.DirectoryDisk;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.dump.LocalDumps;
 import apidrive.directory.secret.MasterKey;
@@ -88,9 +90,9 @@ final class DirectoryModule implements AutoCloseable {
         return location.isHere();
     }
 
-    /** Whether the directory, or its primary, is on the machine of this node. */
-    boolean isHostedBy(NodeId node) {
-        return location.host().equals(Optional.of(node.uuid()));
+    /** Returns the job that knows the directory's disk. {@code own} is the disk of the node {@code self}. */
+    DirectoryDisk disk(NodeId self, Disk own) {
+        return new DirectoryDisk(connection.database(), connection::isUp, location::host, self.uuid(), own);
     }
 
     /** Says where the directory is. {@code urls} returns the URL of a node. */

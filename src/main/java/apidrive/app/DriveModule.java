@@ -37,6 +37,7 @@ import apidrive.directory.access.BucketGuests;
 import apidrive.directory.access.BucketNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.connection.DirectoryDisk;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.history.HistoryJob;
@@ -131,17 +132,16 @@ final class DriveModule implements AutoCloseable {
         this.context = context;
         this.access = access;
         this.responder = objects.responder();
+        DirectoryDisk disk = context.directory().disk(network.view().self(), context.disk());
         Function<Database, Directory> directoryOn = tables -> new Directory(tables,
                 () -> context.directory().connection().identity().id(), context.clock(),
                 config.directory().restoreWindow(), network::requireUniqueIdentity,
-                new ChangeLimits(objects.owners().limits()),
-                () -> context.directory().isHostedBy(network.view().self()) ? context.disk().roomForRows()
-                        : Long.MAX_VALUE);
+                new ChangeLimits(objects.owners().limits()), disk::room);
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity =
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
-        this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, context.disk(), capacity,
+        this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, disk, capacity,
                 config.chunks().slots() * Chunk.MAX_BYTES);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
@@ -152,7 +152,7 @@ final class DriveModule implements AutoCloseable {
         this.drives = new Drives(services, traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
-        ThumbnailStore thumbnails = thumbnailStore(database);
+        ThumbnailStore thumbnails = thumbnailStore(database, disk);
         Texts texts = new Texts(parsers, thumbnails);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing, responder), new Thumbnails(parsers, thumbnails), texts);
@@ -185,7 +185,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new TextSpacesJob(lock.database())));
         jobs.add(lock.guard(new ReindexJob(lock.database())));
-        jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, context.disk())));
+        jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, disk)));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
@@ -195,6 +195,7 @@ final class DriveModule implements AutoCloseable {
         access.mailer().ifPresent(mailer ->
                 jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, mailer,
                         config.publicUrl())));
+        jobs.add(disk);
         jobs.add(inline);
         jobs.addAll(hifadhi.jobs());
         this.receivers =
@@ -249,9 +250,9 @@ final class DriveModule implements AutoCloseable {
     }
 
     /** Thumbnails get as much room in the directory as small files. */
-    private ThumbnailStore thumbnailStore(Database database) {
+    private ThumbnailStore thumbnailStore(Database database, DirectoryDisk disk) {
         ThumbnailCleanupJob cleanup = new ThumbnailCleanupJob(database, context.directory().connection()::isUp,
-                context.disk()::mayGrow, inline.maxBytes());
+                disk::mayGrow, inline.maxBytes());
         jobs.add(cleanup);
         return new ThumbnailStore(database, cleanup, context.clock());
     }

@@ -8,8 +8,8 @@ import java.util.Optional;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Disk;
 import apidrive.directory.FileVersion;
+import apidrive.directory.connection.DirectoryDisk;
 import apidrive.directory.search.index.TextIndex;
 import apidrive.directory.search.index.TextIndex.Outcome;
 import apidrive.directory.search.index.TextIndex.Result;
@@ -30,14 +30,14 @@ public final class TextIndexJob implements Job {
 
     private final Services services;
     private final Texts texts;
-    private final Disk disk;
+    private final DirectoryDisk disk;
     private final TextIndex index;
     private final TextQueue recent;
     private final TextQueue all;
     private boolean prefersRecent;
 
     /** {@code database} is the directory's. The index does not grow while {@code disk} is full. */
-    public TextIndexJob(Database database, Services services, Texts texts, Disk disk) {
+    public TextIndexJob(Database database, Services services, Texts texts, DirectoryDisk disk) {
         this.services = services;
         this.texts = texts;
         this.disk = disk;

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Disk;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.connection.DirectoryDisk;
 
 /**
  * Counts and scrubs the inline contents of the directory, and decides whether there is room for more. Without room, a
@@ -36,7 +36,7 @@ public final class InlineUsageJob implements Job {
 
     private final Database directory;
     private final BooleanSupplier isDirectoryUp;
-    private final Disk disk;
+    private final DirectoryDisk disk;
     private final Supplier<Capacity> capacity;
     private final long maxBytes;
     private final AtomicLong bytes = new AtomicLong();
@@ -44,8 +44,8 @@ public final class InlineUsageJob implements Job {
     private volatile long damaged;
 
     /** {@code capacity} is that of the drive's slots; {@code nodeBytes} is the size of this node's slots. */
-    public InlineUsageJob(Database directory, BooleanSupplier isDirectoryUp, Disk disk, Supplier<Capacity> capacity,
-            long nodeBytes) {
+    public InlineUsageJob(Database directory, BooleanSupplier isDirectoryUp, DirectoryDisk disk,
+            Supplier<Capacity> capacity, long nodeBytes) {
         this.directory = directory;
         this.isDirectoryUp = isDirectoryUp;
         this.disk = disk;
