@@ -35,7 +35,7 @@ final class DumpModule {
 
     DumpModule(NodeContext context, StorageModules storage) {
         MembershipModule network = storage.network();
-        LocalDumps local = new LocalDumps(context.database());
+        LocalDumps local = new LocalDumps(context.database(), context.disk());
         RememberedReleases releases = new RememberedReleases(context.database(), network.view(), network.client());
         boolean isClosed = !context.config().network().isOpen();
         this.context = context;

@@ -37,13 +37,17 @@ final class DiskReserve {
         this.forStart = folder.resolve("reserve-start");
     }
 
+    long totalBytes() {
+        return folder.toFile().getTotalSpace();
+    }
+
     long freeBytes() {
         return folder.toFile().getUsableSpace();
     }
 
     /** Returns the bytes that uploads must leave free, in addition to the reserve. */
     long marginBytes() {
-        long share = folder.toFile().getTotalSpace() / MARGIN_DIVISOR;
+        long share = totalBytes() / MARGIN_DIVISOR;
         return Math.max(MIN_MARGIN_BYTES, Math.min(MAX_MARGIN_BYTES, share));
     }
 

@@ -51,6 +51,11 @@ final class EmbeddedDisk implements Disk {
     }
 
     @Override
+    public long totalBytes() {
+        return reserve.totalBytes();
+    }
+
+    @Override
     public Optional<Long> room() {
         return Optional.of(growthBytes() + (hasWorkingSpace() ? reusableBytes.get() : 0));
     }
@@ -71,12 +76,17 @@ final class EmbeddedDisk implements Disk {
     }
 
     @Override
-    public void vacuum(String table) {
-        reusableBytes.set(superuser.autocommit(connection -> {
+    public long vacuum(String table) {
+        return superuser.autocommit(connection -> {
             Sql.run(connection, VACUUM.formatted(table));
             Sql.run(connection, EXTENSION);
             return Sql.first(connection, REUSABLE, row -> row.getLong(1), table).orElseThrow();
-        }));
+        });
+    }
+
+    @Override
+    public void setReusable(long bytes) {
+        reusableBytes.set(bytes);
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class DiskSpaceJob implements Job {
             return INTERVAL;
         }
         long begin = System.nanoTime();
-        disk.vacuum(ExpiryPartitions.table(ExpiryPartitions.PINNED));
+        disk.setReusable(disk.vacuum(ExpiryPartitions.table(ExpiryPartitions.PINNED)));
         return INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - begin));
     }
 }

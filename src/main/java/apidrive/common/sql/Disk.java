@@ -21,6 +21,9 @@ public interface Disk {
 
     State state();
 
+    /** Returns the size of the disk; {@link Long#MAX_VALUE} if the node cannot measure it. */
+    long totalBytes();
+
     /** Returns the bytes that uploads may still use; empty if the node cannot measure the free space. */
     Optional<Long> room();
 
@@ -36,10 +39,13 @@ public interface Disk {
     /** Whether there is room for work that needs space only briefly, such as moving rows out of an expired table. */
     boolean hasWorkingSpace();
 
-    /** Makes the space of deleted rows in {@code table} available to {@link #tryReuse}. May take minutes. */
-    void vacuum(String table);
+    /** Frees the space of deleted rows in {@code table}, and returns the bytes that fit there. May take minutes. */
+    long vacuum(String table);
 
-    /** Claims space that the last {@link #vacuum} found in its table; returns false if too little is left. */
+    /** Sets the bytes that {@link #tryReuse} may claim, after a {@link #vacuum} of the chunks. */
+    void setReusable(long bytes);
+
+    /** Claims space of deleted chunks; returns false if too little is left. */
     boolean tryReuse(long bytes);
 
     /**

@@ -19,6 +19,11 @@ public final class ExternalDisk implements Disk {
     }
 
     @Override
+    public long totalBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
     public Optional<Long> room() {
         return Optional.empty();
     }
@@ -39,8 +44,13 @@ public final class ExternalDisk implements Disk {
     }
 
     @Override
-    public void vacuum(String table) {
-        // left to autovacuum: the node's role does not own the table
+    public long vacuum(String table) {
+        return 0;  // left to autovacuum: the node's role does not own the table
+    }
+
+    @Override
+    public void setReusable(long bytes) {
+        // uploads need no claim
     }
 
     @Override

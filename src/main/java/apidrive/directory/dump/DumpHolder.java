@@ -25,7 +25,7 @@ public interface DumpHolder {
 
     /**
      * Stores a part of a listed dump, or throws NOT_FOUND. The last part must come last: it completes the dump, or
-     * throws MALFORMED if the bytes do not have their SHA-256.
+     * throws MALFORMED if the bytes do not have their SHA-256. The first throws NO_FREE_SLOT unless all have room.
      */
     void store(Digest dump, int part, byte[] data);
 

@@ -3,6 +3,7 @@ package apidrive.directory.dump;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
+import com.google.common.collect.Streams;
 
 /**
  * Decides which dumps of a directory a node keeps. Ages count from the newest dump, and only hours and days that have
@@ -27,17 +30,31 @@ final class DumpRetention {
     private DumpRetention() {
     }
 
-    /** Returns the dumps to keep. {@code dumps} says for each whether this node has its bytes; it is not empty. */
-    static Set<SignedDump> kept(Map<SignedDump, Boolean> dumps) {
+    /**
+     * Returns the dumps to keep.
+     *
+     * @param dumps      says for each whether this node has its bytes; not empty
+     * @param olderBytes the room for older dumps. The newest ones and the last of each epoch always stay. They do not
+     *                   count, so that a client who inflates the directory does not displace the dumps from before
+     */
+    static Set<SignedDump> kept(Map<SignedDump, Boolean> dumps, long olderBytes) {
         List<SignedDump> sorted = dumps.keySet().stream().sorted(SignedDump.NEWEST_FIRST).toList();
-        SignedDump newest = sorted.get(0);
         Set<SignedDump> kept = new HashSet<>();
-        within(ALL_WITHIN, newest, sorted).forEach(kept::add);
-        newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS).forEach(kept::add);
-        newestOfEach(ChronoUnit.DAYS, sorted).limit(DAYS).forEach(kept::add);
-        within(EARLIER_EPOCHS, newest, newestBy(SignedDump::epoch, sorted)).forEach(kept::add);
+        within(EARLIER_EPOCHS, sorted.get(0), newestBy(SignedDump::epoch, sorted)).forEach(kept::add);
         sorted.stream().filter(dumps::get).limit(COMPLETE).forEach(kept::add);
+        long left = olderBytes;
+        Comparator<SignedDump> completeFirst = Comparator.comparing(dump -> !dumps.get(dump));
+        for (SignedDump dump : mostUsefulFirst(sorted).sorted(completeFirst).toList()) {
+            if (dump.size() <= left && kept.add(dump)) {
+                left -= dump.size();
+            }
+        }
         return kept;
+    }
+
+    private static Stream<SignedDump> mostUsefulFirst(List<SignedDump> sorted) {
+        return Streams.concat(newestOfEach(ChronoUnit.DAYS, sorted).limit(DAYS),
+                newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS), within(ALL_WITHIN, sorted.get(0), sorted));
     }
 
     private static Stream<SignedDump> within(Duration age, SignedDump newest, Collection<SignedDump> dumps) {

@@ -55,7 +55,7 @@ final class EncryptedFile {
         byte[] iv = new byte[IV_BYTES];
         new SecureRandom().nextBytes(iv);
         Mac mac = mac(key(fileKey, "authentication"));
-        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new SpaceLeavingOutput(file)))) {
             out.write(FORMAT);
             out.writeUTF(masterKey.encrypt(fileKey));
             OutputStream authenticated = new FilterOutputStream(out) {

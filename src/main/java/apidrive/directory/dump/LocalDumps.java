@@ -2,6 +2,7 @@ package apidrive.directory.dump;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 
 import java.security.MessageDigest;
 import java.sql.Connection;
@@ -12,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.sql.ExternalDisk;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 
@@ -19,6 +22,9 @@ import apidrive.common.wire.Digest;
 public final class LocalDumps implements DumpHolder {
     /** The longest list; {@link DumpRetention} keeps far fewer dumps of one directory. */
     static final int MAX_DUMPS = 1_000;
+    private static final int OLDER_DIVISOR = 8;  // older dumps take at most an eighth of the disk
+    private static final int ROOM_DIVISOR = 2;  // the write-ahead log gets a copy of each part
+    private static final String PARTS = "apidrive.directory_dump_part";
     private static final String EPOCH = "SELECT epoch FROM apidrive.known_directory";
     private static final String ALL = """
             SELECT signed, is_complete FROM apidrive.directory_dump ORDER BY is_complete DESC, dumped_at DESC
@@ -29,6 +35,8 @@ public final class LocalDumps implements DumpHolder {
             INSERT INTO apidrive.directory_dump (sha256, directory, epoch, dumped_at, size, signed)
             VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String DELETE = "DELETE FROM apidrive.directory_dump WHERE sha256 = ?";
+    private static final String UNSTORED_SIZE =
+            "SELECT size FROM apidrive.directory_dump WHERE sha256 = ? AND NOT is_complete";
     private static final String LOCK =
             "SELECT size, is_complete FROM apidrive.directory_dump WHERE sha256 = ? FOR UPDATE";
     private static final String STORE_PART = """
@@ -41,9 +49,16 @@ public final class LocalDumps implements DumpHolder {
     }
 
     private final Database database;
+    private final Disk disk;
 
+    /** For readers and for the commands of an operator, which no disk limits. */
     public LocalDumps(Database database) {
+        this(database, new ExternalDisk());
+    }
+
+    public LocalDumps(Database database, Disk disk) {
         this.database = database;
+        this.disk = disk;
     }
 
     @Override
@@ -58,7 +73,8 @@ public final class LocalDumps implements DumpHolder {
             Sql.run(connection, ADD, dump.sha256().bytes(), dump.directory(), dump.epoch(), dump.at(), dump.size(),
                     dump.encoded());
             Map<SignedDump, Boolean> dumps = dumps(connection, OF_DIRECTORY, dump.directory());
-            Set<SignedDump> kept = dumps.isEmpty() ? Set.of() : DumpRetention.kept(dumps);
+            Set<SignedDump> kept = dumps.isEmpty() ? Set.of()
+                    : DumpRetention.kept(dumps, disk.totalBytes() / OLDER_DIVISOR);
             for (SignedDump old : dumps.keySet()) {
                 if (!kept.contains(old)) {
                     Sql.run(connection, DELETE, old.sha256().bytes());
@@ -70,6 +86,9 @@ public final class LocalDumps implements DumpHolder {
 
     @Override
     public void store(Digest dump, int part, byte[] data) {
+        if (part == 0) {
+            requireRoom(dump);
+        }
         database.run(connection -> {
             Row listed = Sql.first(connection, LOCK, row -> new Row(row.getLong(1), row.getBoolean(2)), dump.bytes())
                     .orElseThrow(() -> NOT_FOUND.because("this server does not know the dump"));
@@ -86,6 +105,17 @@ public final class LocalDumps implements DumpHolder {
                 Sql.run(connection, COMPLETE, dump.bytes());
             }
         });
+        disk.recordChange(data.length);
+    }
+
+    /** On a full disk, a dump must fit into the space of those that have been deleted. */
+    private void requireRoom(Digest dump) {
+        long size = database.first(UNSTORED_SIZE, row -> row.getLong(1), dump.bytes()).orElse(0L);
+        long missing = size - disk.roomForRows() / ROOM_DIVISOR;
+        if (missing > 0 && (!disk.hasWorkingSpace() || missing > disk.vacuum(PARTS))) {
+            throw NO_FREE_SLOT.because("the disk of this server has no room for a dump of " + size
+                    + " bytes; free space on it, or enlarge it");
+        }
     }
 
     @Override

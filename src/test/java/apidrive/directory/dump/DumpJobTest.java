@@ -7,11 +7,14 @@ import static org.awaitility.Awaitility.await;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.replication.SmallNetwork;
@@ -91,6 +94,24 @@ class DumpJobTest {
         int furtherHours = 11;
         int furtherDays = 6;
         assertThat(dumps()).contains(earlierEpoch).hasSize(lastMinutes + furtherHours + furtherDays + 1);
+    }
+
+    @Test
+    void large_dumps_share_a_limited_room_and_displace_none_of_earlier_days() {
+        List<SignedDump> small = IntStream.rangeClosed(1, 6)
+                .mapToObj(day -> dump(KEY, 1, 10 - day, NOON.minus(Duration.ofDays(day)))).toList();
+        List<SignedDump> large = IntStream.range(0, 10).mapToObj(hour -> SignedDump.sign(
+                new Dump.Summary(KEY.id().uuid(), 1, NOON.minus(Duration.ofHours(hour)), 0), 100 - hour,
+                new SignedDump.File(Digest.of(new byte[hour]), 100), KEY, MASTER)).toList();
+        Map<SignedDump, Boolean> all = new HashMap<>();
+        Stream.concat(small.stream(), large.stream()).forEach(dump -> all.put(dump, true));
+
+        assertThat(DumpRetention.kept(all, 200)).containsAll(small).containsAll(large.subList(0, 4)).hasSize(10);
+        assertThat(DumpRetention.kept(all, 0)).hasSameElementsAs(large.subList(0, 3));
+
+        all.put(large.get(0), false);
+        all.put(large.get(4), false);
+        assertThat(DumpRetention.kept(all, 200)).containsAll(large.subList(0, 4)).contains(large.get(5)).hasSize(11);
     }
 
     @Test
