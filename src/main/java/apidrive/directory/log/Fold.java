@@ -1,5 +1,7 @@
 package apidrive.directory.log;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Action;
+import apidrive.directory.connection.DirectoryDisk;
 import apidrive.directory.search.index.NameIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,21 @@ public final class Fold {
     private static final String TRY_LOCK =
             "SELECT %s AND pg_try_advisory_xact_lock(%d, ?)".formatted(NameIndex.MAY_UPDATE, LOCK_CLASS);
     private static final String LOCK = "SELECT pg_advisory_xact_lock(%d, ?)".formatted(LOCK_CLASS);
+    /**
+     * A new name takes up to 16 bytes for each of its bytes in the index and the write-ahead log, and 512 for its
+     * rows. So each batch fits into 128 MB. One of 1 MB always runs. In the trash, a key is the entry's number.
+     */
+    private static final String EXCEEDS_DISK = """
+            SELECT CASE WHEN room < pg_size_bytes('128 MB') THEN room + pg_size_bytes('1 MB') < (
+                   SELECT sum((SELECT 16 * octet_length(key) + 512 FROM directory.entry
+                                WHERE space = batch.space AND entry = batch.entry AND NOT EXISTS (
+                                      SELECT FROM directory.search_name
+                                       WHERE space = batch.space AND entry = batch.entry
+                                         AND lower(rtrim(key, '/')) IN (name, entry::text))))
+                     FROM (SELECT DISTINCT * FROM (SELECT * FROM directory.changed_entry WHERE space = ? LIMIT ?)
+                                                  AS waiting) AS batch
+                     JOIN directory.searchable_space USING (space)) END
+              FROM %s AS disk (room)""".formatted(DirectoryDisk.ROOM);
     private static final String WAITING = """
             SELECT number, entry, is_folder, action FROM directory.change
              WHERE space = ? AND position = 0 ORDER BY number LIMIT ?""";
@@ -134,7 +152,8 @@ public final class Fold {
 
     /**
      * Waits for another fold of the space, and folds one batch. Returns whether that has covered all changes that were
-     * committed before the call. The calling method owns the transaction, which must prefer indexes.
+     * committed before the call. The calling method owns the transaction, which must prefer indexes. Throws
+     * NO_FREE_SLOT if the disk has no room to index the batch.
      */
     public static boolean run(Connection connection, int space) throws SQLException {
         lock(connection, space);
@@ -147,6 +166,9 @@ public final class Fold {
     }
 
     private static boolean run(Connection connection, int space, int batch) throws SQLException {
+        if (Sql.first(connection, EXCEEDS_DISK, row -> row.getBoolean(1), space, batch).orElseThrow()) {
+            throw NO_FREE_SLOT.because("the disk of the server has no room to index the last changes of this space");
+        }
         // The log first: the entries that these rows have changed are then among those that the next statement finds.
         List<Row> waiting = Sql.rows(connection, WAITING, row -> new Row(row.getLong(1), row.getLong(2),
                 row.getBoolean(3), Action.of(row.getString(4))), space, batch);

@@ -1,9 +1,14 @@
 package apidrive.directory.log;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.common.job.Job;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -39,7 +44,7 @@ public final class FoldJob implements Job {
         database.inTransactionByIndex(connection -> {
             // Set before the fold, so that a space whose fold fails holds up no other.
             last = Sql.first(connection, NEXT, row -> row.getInt(1), after, after).orElseThrow();
-            hasMore |= last != 0 && !Fold.run(connection, last);
+            hasMore |= last != 0 && leavesMore(connection, last);
             return null;
         });
         if (last != 0) {
@@ -48,5 +53,17 @@ public final class FoldJob implements Job {
         Duration wait = hasMore ? PAUSE : IDLE;
         hasMore = false;
         return wait;
+    }
+
+    /** Folds one batch, and returns whether another can follow at once. */
+    private static boolean leavesMore(Connection connection, int space) throws SQLException {
+        try {
+            return !Fold.run(connection, space);
+        } catch (ProblemException e) {
+            if (NO_FREE_SLOT.matches(e)) {
+                return false;  // a failed step would delay the other spaces
+            }
+            throw e;
+        }
     }
 }

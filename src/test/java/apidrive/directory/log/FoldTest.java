@@ -112,6 +112,27 @@ class FoldTest {
         assertThat(Fold.catchUp(runner, "ada")).isFalse();
     }
 
+    @Test
+    void on_a_full_disk_many_new_names_wait_and_a_few_do_not() {
+        database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', 0)");
+        for (int branch = 0; branch < 20; branch++) {
+            directory.createFolder(FilePath.parse("ada", branch + "/" + ("x".repeat(250) + "/").repeat(15)), ada);
+        }
+        directory.createFolder(FilePath.parse("public", "small/"),
+                new Caller("test", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of()));
+
+        FoldJob job = new FoldJob(runner);
+        assertThat(List.of(job.step(now), job.step(now), job.step(now))).endsWith(Duration.ofSeconds(1));
+        assertThat(Fold.catchUp(runner, "ada")).isFalse();
+        assertThat(database.texts("SELECT name FROM directory.search_name")).containsExactly("small");
+
+        database.execute("UPDATE directory.full_node SET disk_room = 10000000");
+        assertThat(Fold.catchUp(runner, "ada")).isTrue();
+
+        database.execute("UPDATE directory.full_node SET disk_room = 0; UPDATE directory.entry SET key = key");
+        assertThat(Fold.catchUp(runner, "ada")).as("with known names").isTrue();
+    }
+
     private void delayBatches(int seconds) {
         database.execute("""
                 CREATE FUNCTION directory.slow() RETURNS trigger LANGUAGE plpgsql

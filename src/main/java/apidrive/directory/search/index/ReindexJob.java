@@ -7,13 +7,15 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.connection.DirectoryDisk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Rebuilds the index of words or of names when it is much larger than its rows need. A GIN index never deletes a
  * key, not even in VACUUM (PostgreSQL's src/backend/access/gin/README), and keeps a whole page for one that was
- * frequent. Its table is locked during a rebuild: only the owner could run REINDEX CONCURRENTLY.
+ * frequent. Its table is locked during a rebuild: only the owner could run REINDEX CONCURRENTLY. A rebuild waits
+ * until the disk has room for the new index, and for its copy in the write-ahead log.
  */
 public final class ReindexJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(ReindexJob.class);
@@ -25,13 +27,15 @@ public final class ReindexJob implements Job {
             SELECT pg_relation_size('directory.text_file_by_word')
                    > CASE WHEN sum(bytes) > 0 THEN 4 * sum(bytes) + pg_size_bytes('16 MB')
                           ELSE 2 * current_setting('block_size')::integer END
-              FROM directory.text_space""";
+                   AND 4 * COALESCE(sum(bytes), 0) <= %s
+              FROM directory.text_space""".formatted(DirectoryDisk.ROOM);
     /** NULL without pg_trgm. */
     private static final String NAMES_BYTES =
             "SELECT pg_relation_size(to_regclass('directory.search_name_by_trigram'))";
     /** With usual names, a new index is smaller than its table. */
     private static final String NAMES_ARE_BLOATED = NAMES_BYTES
-            + " > GREATEST(4 * pg_table_size('directory.search_name'), 2 * ?) + pg_size_bytes('16 MB')";
+            + " > GREATEST(4 * pg_table_size('directory.search_name'), 2 * ?) + pg_size_bytes('16 MB')"
+            + " AND 4 * pg_table_size('directory.search_name') <= " + DirectoryDisk.ROOM;
     private static final String REBUILD_WORDS = "SELECT directory.rebuild_word_index()";
     private static final String REBUILD_NAMES = "SELECT directory.rebuild_name_index()";
 
