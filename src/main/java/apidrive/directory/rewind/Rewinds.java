@@ -147,7 +147,8 @@ public final class Rewinds {
      * Begins to rewind the folder that has or had this path, and runs its steps for a few seconds; {@link RewindJob}
      * runs the rest. Repeating the call meanwhile does no harm. Throws REWIND_RUNNING if the space has another rewind
      * that has not finished, but stops one whose account has been reset since it began. Throws QUOTA_EXCEEDED if the
-     * space has twice the rows that its limit allows, or {@linkplain Quota#requireReserve far too many bytes}.
+     * space has twice the rows that its limit allows, or {@linkplain Quota#requireReserve far too many bytes}, and
+     * NO_FREE_SLOT if the disk is full and the caller has used its allowance.
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
@@ -236,6 +237,7 @@ public final class Rewinds {
         }
         Sql.each(connection, PLAN, row -> {
             planBudget.add(caller.owner().id(), row.getLong(1) * STEP_BYTES);
+            directory.diskLimit().add(caller, row.getLong(1) * (STEP_BYTES + RowUsage.ROW_BYTES));
             if (row.getString(2) != null) {
                 throw Comparison.refusal(row.getString(2));
             }

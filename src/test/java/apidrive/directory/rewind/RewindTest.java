@@ -210,6 +210,18 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
+    void a_rewind_uses_the_allowance_of_a_full_disk() {
+        Instant moment = directory.now();
+        put(ada, "ada/new", 1);
+        Directory full =
+                new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> { }, (a, b) -> { }, () -> 0);
+        full.admitWrite(ada, 2 << 20);
+
+        assertThatThrownBy(() -> new Rewinds(full, runner).start(path("ada/"), moment, ada))
+                .hasMessageContaining("disk of the server is full");
+    }
+
+    @Test
     void never_puts_a_folder_where_something_in_it_has_too_long_a_path() {
         String deep = "ada/" + "d/".repeat(90);
         String elsewhere = "ada/" + "e/".repeat(90);
