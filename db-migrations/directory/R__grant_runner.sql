@@ -21,7 +21,16 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ldap_run TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.second_factor, directory.mail_status TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows(), directory.rebuild_word_index(),
-      directory.rebuild_name_index() TO "${runner}";
+      directory.rebuild_name_index(), directory.drop_unfinished_indexes() TO "${runner}";
+
+-- For REINDEX CONCURRENTLY, which no function can run.
+DO $$
+BEGIN
+    IF current_setting('server_version_num')::integer >= 170000 THEN
+        EXECUTE 'GRANT MAINTAIN ON ALL TABLES IN SCHEMA directory TO "${runner}"';
+    END IF;
+END
+$$;
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, directory.entry, directory.version,
       directory.content, directory.right, directory.share, directory.trash, directory.tag, directory.entry_tag TO

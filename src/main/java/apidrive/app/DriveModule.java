@@ -39,6 +39,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.DirectoryDisk;
 import apidrive.directory.connection.JobLock;
+import apidrive.directory.connection.SparseIndexJob;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.history.HistoryJob;
 import apidrive.directory.history.LogCleanupJob;
@@ -185,6 +186,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new FoldJob(lock.database())));
         jobs.add(lock.guard(new TextSpacesJob(lock.database())));
         jobs.add(lock.guard(new ReindexJob(lock.database())));
+        jobs.add(lock.guard(new SparseIndexJob(database)));
         jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, disk)));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Rebuilds the index of words or of names when it is much larger than its rows need. A GIN index never deletes a
  * key, not even in VACUUM (PostgreSQL's src/backend/access/gin/README), and keeps a whole page for one that was
- * frequent. Its table is locked during a rebuild: only the owner could run REINDEX CONCURRENTLY. A rebuild waits
- * until the disk has room for the new index, and for its copy in the write-ahead log.
+ * frequent. Its table is locked during a rebuild: before PostgreSQL 17, only the owner can run REINDEX CONCURRENTLY.
+ * A rebuild waits until the disk has room for the new index, and for its copy in the write-ahead log.
  */
 public final class ReindexJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(ReindexJob.class);
