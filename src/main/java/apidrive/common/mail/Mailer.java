@@ -55,7 +55,8 @@ public final class Mailer implements AutoCloseable {
                 "mail.smtp.host", smtp.url().getHost(), "mail.smtp.port", String.valueOf(smtp.url().getPort()),
                 "mail.smtp.ssl.enable", String.valueOf(isTls), "mail.smtp.ssl.checkserveridentity", "true",
                 "mail.smtp.starttls.enable", needsStartTls, "mail.smtp.starttls.required", needsStartTls,
-                "mail.smtp.connectiontimeout", TIMEOUT_MILLIS, "mail.smtp.timeout", TIMEOUT_MILLIS));
+                "mail.smtp.connectiontimeout", TIMEOUT_MILLIS,
+                "mail.smtp.socketFactory", new SmtpSockets(), "mail.smtp.socketFactory.fallback", "false"));
         this.session = Session.getInstance(properties);
     }
 

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import apidrive.common.wire.LimitedSocket;
 import apidrive.directory.provider.CheckStep;
 import apidrive.directory.provider.GroupRules;
 

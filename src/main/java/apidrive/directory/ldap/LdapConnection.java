@@ -24,6 +24,8 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.PagedResultsControl;
 import javax.naming.ldap.PagedResultsResponseControl;
 
+import apidrive.common.wire.LimitedSocket;
+
 /** One connection to an LDAP server, after a bind. Methods throw {@link LdapFailure}. Not thread-safe. */
 final class LdapConnection implements AutoCloseable {
     private static final int PAGE = 200;  // entries; Active Directory allows 1,000

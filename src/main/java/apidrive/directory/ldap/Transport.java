@@ -22,6 +22,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 import apidrive.common.tls.OutgoingTls;
+import apidrive.common.wire.LimitedSocket;
 
 /** Opens the TCP connection to an LDAP server, and encrypts it. Methods throw {@link LdapFailure}. */
 final class Transport {

@@ -1,4 +1,4 @@
-package apidrive.directory.ldap;
+package apidrive.common.wire;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,14 +7,12 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 
-import apidrive.common.wire.BulkFilter;
-
 /**
- * A socket that limits the time and the bytes of each answer. JNDI limits neither a TLS handshake, nor an answer that
- * arrives byte by byte, nor the size of a message.
+ * A socket that limits the time and the bytes of each answer. JNDI and Jakarta Mail limit neither a TLS handshake, nor
+ * an answer that arrives byte by byte, nor the size of a message.
  */
-final class LimitedSocket extends Socket {
-    private static final int MAX_ANSWER = 8 << 20;  // bytes; a page of entries has about 100 kB
+public final class LimitedSocket extends Socket {
+    private static final int MAX_ANSWER = 8 << 20;  // bytes; a page of LDAP entries has about 100 kB
 
     private final Duration timeout;
     private volatile long deadline;
@@ -22,24 +20,24 @@ final class LimitedSocket extends Socket {
     private volatile long remaining = Long.MAX_VALUE;
     private volatile Optional<String> exceeded = Optional.empty();
 
-    LimitedSocket(Duration timeout) {
+    public LimitedSocket(Duration timeout) {
         this.timeout = timeout;
         startRequest();
     }
 
     /** Resets both limits. */
-    void startRequest() {
+    public void startRequest() {
         deadline = System.nanoTime() + timeout.toNanos();
         received = 0;
     }
 
     /** Also limits the sum of all answers from now on, until the next call. */
-    void limitTotal(long bytes) {
+    public void limitTotal(long bytes) {
         remaining = bytes;
     }
 
     /** Returns a sentence about the limit that ended the connection. JNDI reports only that it has ended. */
-    Optional<String> exceededLimit() {
+    public Optional<String> exceededLimit() {
         return exceeded;
     }
 
@@ -52,7 +50,7 @@ final class LimitedSocket extends Socket {
                     throw exceed("The server sent an answer of more than " + (MAX_ANSWER >> 20) + " MiB.");
                 }
                 if (remaining < 0) {
-                    throw exceed("The server sent too much for one search.");
+                    throw exceed("The server sent too much data.");
                 }
                 while (deadline - System.nanoTime() > 0) {  // a new request may move the deadline during a read
                     setSoTimeout((int) Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis()));
