@@ -19,6 +19,8 @@ import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.EndpointDetails;
+import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -56,7 +58,7 @@ public final class OutgoingHttp {
         }
     }
 
-    /** Starts the limit of a new socket, because only this step knows its connection. */
+    /** Starts the limits of a new socket and of a chunked body, because only this step knows the connection. */
     private static final class LimitingExecutor extends HttpRequestExecutor {
         @Override
         public ClassicHttpResponse execute(ClassicHttpRequest request, HttpClientConnection connection,
@@ -64,7 +66,13 @@ public final class OutgoingHttp {
             if (context.removeAttribute(NEW_SOCKET) instanceof TlsRecordSocket socket) {
                 socket.startLimit(connection.getEndpointDetails()::getReceivedBytesCount, MAX_TLS_MESSAGES);
             }
-            return super.execute(request, connection, callback, context);
+            ClassicHttpResponse answer = super.execute(request, connection, callback, context);
+            HttpEntity body = answer.getEntity();
+            EndpointDetails endpoint = connection.getEndpointDetails();  // null if the call was cancelled
+            if (body != null && body.isChunked() && endpoint != null) {
+                answer.setEntity(new BoundedChunks(body, endpoint::getReceivedBytesCount));
+            }
+            return answer;
         }
     }
 

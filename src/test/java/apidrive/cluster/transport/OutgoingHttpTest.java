@@ -65,6 +65,12 @@ class OutgoingHttpTest {
         assertTooLong(INTERIM.repeat(5_000) + CHUNKED + LAST_CHUNK + "\r\n");
     }
 
+    @Test
+    void accepts_tiny_chunks_unless_they_have_long_extensions() throws IOException {
+        assertThat(get(CHUNKED + "\r\n1\r\na".repeat(100_000) + LAST_CHUNK + "\r\n", 2)).containsOnly(200);
+        assertTooLong(CHUNKED + ("\r\n1;" + "x".repeat(16_000) + "\r\na").repeat(100) + LAST_CHUNK + "\r\n");
+    }
+
     private static void assertTooLong(String answer) {
         assertThatThrownBy(() -> get(answer, 1)).isInstanceOf(MessageConstraintException.class);
     }
