@@ -60,8 +60,6 @@ public final class Accounts {
     private static final String OVERRULE_PROVIDER = """
             UPDATE directory.account SET is_disabled_by_provider = false
              WHERE account = ? AND is_disabled_by_provider""";
-    private static final String SET_EMAIL =
-            "UPDATE directory.account SET email = ?, provider_email = NULL WHERE account = ?";
     /** The person then waits for an administrator. Without the row, the next sign-in would create a new account. */
     private static final String UNLINK = """
             UPDATE directory.provider_link
@@ -147,7 +145,7 @@ public final class Accounts {
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
-        setEmail(connection, id.get(), draft.email());
+        EmailAddresses.set(connection, id.get(), draft.email(), actor);
         if (draft.email().isPresent()) {
             Origins.recordFirstEmail(connection, id.get(), actor);
         }
@@ -290,7 +288,7 @@ public final class Accounts {
             if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {
                 return;  // a new origin would hide an intruder's address from the reset
             }
-            setEmail(connection, account.id(), email);
+            EmailAddresses.set(connection, account.id(), email, actor);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (email.isEmpty() && account.email().isEmpty()) {
                 return;
@@ -305,14 +303,6 @@ public final class Accounts {
                 deleteMailedLinks(connection, account.id());
             }
         });
-    }
-
-    private static void setEmail(Connection connection, UUID id, Optional<String> typed) throws SQLException {
-        String email = typed.map(Account::requireEmail).orElse(null);
-        if (Sql.first(connection, BY_EMAIL, row -> !account(row).id().equals(id), email).orElse(false)) {
-            throw NAME_TAKEN.because("another account has this e-mail address");
-        }
-        Sql.run(connection, SET_EMAIL, email, id);
     }
 
     /**

@@ -18,9 +18,6 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
 
     private static final String SELECT =
             "SELECT id, hash FROM directory.credential WHERE account = ? AND kind = 'password'";
-    private static final String BY_SUSPENDED_EMAIL = """
-            SELECT target FROM directory.origin WHERE kind = 'email' AND needs_review AND saved ->> 'Email' = ?
-             ORDER BY created_at DESC LIMIT 1""";
 
     /** An account whose password was right. It has either a stored credential, or the time of asking the source. */
     record Verified(Account account, Optional<UUID> credential, Optional<Instant> askedAt) {
@@ -36,7 +33,7 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     Optional<Verified> verify(String typedName, String password, String client) {
         Accounts accounts = new Accounts(database);
         Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName))
-                .or(() -> findBySuspendedEmail(typedName).flatMap(accounts::findById));
+                .or(() -> EmailAddresses.findSuspended(database, typedName).flatMap(accounts::findById));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
         BooleanSupplier isKnownAddress = () -> account.isPresent() && Audit.hasSignedIn(database, name, client);
         return throttle.attempt("account " + name, client, isKnownAddress, () -> {
@@ -49,12 +46,6 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
             database.run(connection -> Audit.recordRefusedSignIn(connection, actor, "by password"));
             return Optional.empty();
         });
-    }
-
-    /** After a reset, the owner may know no other name with which to sign in and keep the address. */
-    private Optional<UUID> findBySuspendedEmail(String typed) {
-        return Account.parseEmail(typed)
-                .flatMap(address -> database.first(BY_SUSPENDED_EMAIL, row -> row.getObject(1, UUID.class), address));
     }
 
     private Optional<Verified> verifyStored(Account account, String password) {

@@ -223,7 +223,8 @@ public final class Passwords {
             if (account.name().equals(AccountNames.OF_SETTINGS) && !account.hasPassword()) {
                 revocation.endSignIns();
             } else {
-                revocation.endEverything(link.isMailed());
+                // An intruder may have created the account again with their own address, and forwarded its link.
+                revocation.endEverything(link.isMailed() && !Audit.wasDeletedLately(connection, account.name()));
             }
             suspendAppointees(connection, account, issuer, device.client());
             Exposures.recordPasswordIfLinked(connection, account.id());

@@ -147,6 +147,26 @@ class PasswordMailTest {
     }
 
     @Test
+    void a_mailed_link_proves_no_address_of_an_account_that_was_created_again() {
+        person("hal");
+        admin.delete(ACCOUNTS + "/hal").is(204);
+
+        TestClient owner = person("hal");
+
+        assertThat(owner.ok("GET", "/api/drive/account").text("Email")).isEmpty();
+    }
+
+    @Test
+    void only_an_administrator_gives_a_suspended_address_to_another_account() {
+        person("ida").ok("PUT", "/api/drive/account/email", "Email", "ida@home.example", "Password", PASSWORD);
+        use(tokenOf(admin.ok("POST", ACCOUNTS + "/ida/password-link")), NEW, null).is(200);
+
+        person("joe").json("PUT", "/api/drive/account/email", "Email", "ida@home.example", "Password", PASSWORD)
+                .is(409);
+        admin.ok("PUT", ACCOUNTS + "/joe", "Email", "ida@home.example");
+    }
+
+    @Test
     void every_node_shows_why_the_mail_of_one_has_failed() {
         assertThat(admin.ok("POST", "/api/admin/mail/test", "To", "it@example.org").get("Failure")).isEmpty();
         assertThat(smtp.textsTo("it@example.org")).hasSize(1);
