@@ -285,6 +285,16 @@ class PieceJobsIT {
     }
 
     @Test
+    void keeps_the_chunks_while_no_dump_succeeds() {
+        FileVersion file = written(2, TWO_COPIES, SMALL);
+        space.database.execute("INSERT INTO directory.dump_status (changed_at) VALUES (now() - interval '2 hours')");
+
+        space.pass(Duration.ofDays(90));
+
+        assertThat(space.isReleased(file)).isFalse();
+    }
+
+    @Test
     void keeps_the_chunks_while_a_store_is_failing() {
         FileVersion file = written(2, TWO_COPIES, SMALL);
         space.stores.forEach(store -> store.isOff = true);

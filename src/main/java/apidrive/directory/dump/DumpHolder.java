@@ -1,5 +1,9 @@
 package apidrive.directory.dump;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 import apidrive.common.wire.Digest;
@@ -31,6 +35,16 @@ public interface DumpHolder {
 
     /** Returns a part of a dump; throws NOT_FOUND if the node lacks it. */
     byte[] fetch(Digest dump, int part);
+
+    /** Adds a dump to the node's list, and stores all its bytes. Throws like {@link #store}. */
+    default void storeFile(SignedDump dump, Path file) throws IOException {
+        announce(dump);
+        try (InputStream in = Files.newInputStream(file)) {
+            for (int part = 0; part < dump.parts(); part++) {
+                store(dump.sha256(), part, in.readNBytes(SignedDump.PART_BYTES));
+            }
+        }
+    }
 
     /** Copies a dump from this node to another, which must have it on its list. */
     default void copy(SignedDump dump, DumpHolder to) {

@@ -1,5 +1,7 @@
 package apidrive.directory.dump;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.job.Job;
+import apidrive.common.problem.ProblemException;
 
 /**
  * Dumps the directory whenever it has changed, as often as the cost allows, and has the dump sent to other nodes. The
@@ -21,6 +24,7 @@ public final class DumpJob implements Job {
     private final DumpWriter writer;
     private final DumpSender sender;
     private Optional<SignedDump> last = Optional.empty();
+    private Optional<ProblemException> lackOfRoom = Optional.empty();  // if that has stopped the last dump
     private String writeCounter = "";  // as it was just before the last check
     private Instant checkedAt = Instant.MIN;
     private Instant pausedUntil = Instant.MIN;
@@ -54,8 +58,12 @@ public final class DumpJob implements Job {
         if (isRequested || hasWrites && !now.isBefore(pausedUntil) || !now.isBefore(checkedAt.plus(MAX_PAUSE))) {
             checkedAt = now;
             long startNanos = System.nanoTime();
+            lackOfRoom = Optional.empty();
             try {
                 dumpNow();
+            } catch (ProblemException e) {
+                lackOfRoom = Optional.of(e).filter(NO_FREE_SLOT::matches);
+                throw e;
             } finally {
                 Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
                 pausedUntil = now.plus(took)
@@ -64,6 +72,9 @@ public final class DumpJob implements Job {
             writeCounter = counter;
         } else {
             last.ifPresent(this::send);
+            if (hasWrites && lackOfRoom.isPresent()) {
+                throw lackOfRoom.get();  // the admin page shows only the failure of the last step
+            }
         }
         nextStep = now.plus(POLL);
         return POLL;
@@ -71,7 +82,7 @@ public final class DumpJob implements Job {
 
     /** Dumps the directory unless the last dump has all changes, and waits for the copies. Returns their number. */
     public synchronized int dumpNow() {
-        last = Optional.of(writer.dumpIfChanged());
+        last = Optional.of(writer.dumpIfChanged(sender::store));
         return send(last.get());
     }
 

@@ -41,10 +41,12 @@ final class DumpRetention {
         List<SignedDump> sorted = dumps.keySet().stream().sorted(SignedDump.NEWEST_FIRST).toList();
         Set<SignedDump> kept = new HashSet<>();
         within(EARLIER_EPOCHS, sorted.get(0), newestBy(SignedDump::epoch, sorted)).forEach(kept::add);
-        sorted.stream().filter(dumps::get).limit(COMPLETE).forEach(kept::add);
+        List<SignedDump> complete = sorted.stream().filter(dumps::get).toList();
+        within(EARLIER_EPOCHS, sorted.get(0), newestBy(SignedDump::epoch, complete)).forEach(kept::add);
+        complete.stream().limit(COMPLETE).forEach(kept::add);
         long left = olderBytes;
         Comparator<SignedDump> completeFirst = Comparator.comparing(dump -> !dumps.get(dump));
-        for (SignedDump dump : mostUsefulFirst(sorted).sorted(completeFirst).toList()) {
+        for (SignedDump dump : mostUsefulFirst(sorted, complete).sorted(completeFirst).toList()) {
             if (dump.size() <= left && kept.add(dump)) {
                 left -= dump.size();
             }
@@ -52,9 +54,18 @@ final class DumpRetention {
         return kept;
     }
 
-    private static Stream<SignedDump> mostUsefulFirst(List<SignedDump> sorted) {
-        return Streams.concat(newestOfEach(ChronoUnit.DAYS, sorted).limit(DAYS),
-                newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS), within(ALL_WITHIN, sorted.get(0), sorted));
+    /**
+     * Among the days of the last week, much smaller dumps come first: they may be from before an attack. For 30 days,
+     * a dump without bytes takes no day from one that has them, because all nodes may have refused it.
+     */
+    private static Stream<SignedDump> mostUsefulFirst(List<SignedDump> sorted, List<SignedDump> complete) {
+        List<SignedDump> lastWeek = within(Duration.ofDays(DAYS), sorted.get(0), sorted).toList();
+        Comparator<SignedDump> smallFirst = Comparator.comparingLong(
+                dump -> lastWeek.contains(dump) ? Long.highestOneBit(dump.size()) : Long.MAX_VALUE);
+        Stream<SignedDump> days = Stream.of(within(EARLIER_EPOCHS, sorted.get(0), complete).toList(), sorted)
+                .flatMap(dumps -> newestOfEach(ChronoUnit.DAYS, dumps).limit(DAYS));
+        return Streams.concat(days.sorted(smallFirst), newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS),
+                within(ALL_WITHIN, sorted.get(0), sorted));
     }
 
     private static Stream<SignedDump> within(Duration age, SignedDump newest, Collection<SignedDump> dumps) {

@@ -1,12 +1,20 @@
 package apidrive.directory.dump;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.transport.PeerClient;
@@ -14,18 +22,22 @@ import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Announces this node's dumps to all peers, and copies them to the first reachable nodes in the placement of the
- * directory's id. Peers that join or return later get them too. For one thread.
+ * directory's id. Peers that join or return later get them too. Nodes with a full disk are passed over. For one
+ * thread.
  */
 public final class DumpSender {
     private static final Logger LOG = LoggerFactory.getLogger(DumpSender.class);
     private static final int COPIES = 3;  // a dump outlasts the loss of two machines
+    private static final Duration FULL_FOR = Duration.ofMinutes(5);
 
     /** A peer that has the list up to {@code newest}, and if it is a replica, the bytes too. */
     private record Sent(SignedDump newest, boolean isReplica) {
@@ -36,6 +48,11 @@ public final class DumpSender {
     private final PeerClient client;
     private final Database directory;
     private final Map<NodeId, Sent> finished = new HashMap<>();
+    /** The peers that have lately had no room for the newest dump. */
+    private final Set<NodeId> full = Collections.newSetFromMap(
+            Caffeine.newBuilder().expireAfterWrite(FULL_FOR).<NodeId, Boolean>build().asMap());
+    /** The peers that have the last dump for which this node had no room. */
+    private Set<NodeId> substitutes = Set.of();
 
     public DumpSender(LocalDumps local, ClusterView network, PeerClient client, Database directory) {
         this.local = local;
@@ -44,22 +61,53 @@ public final class DumpSender {
         this.directory = directory;
     }
 
+    /** Stores a new dump on this node, or else on peers. If none takes it, throws this node's error. */
+    void store(SignedDump dump, Path file) throws IOException {
+        try {
+            local.storeFile(dump, file);
+        } catch (ProblemException | SqlFailure e) {
+            Set<NodeId> holders = storeOnPeers(dump, file);
+            if (holders.isEmpty()) {
+                throw e;
+            }
+            LOG.warn("only other servers have the new dump of the directory cause={}", e.getMessage());
+            substitutes = holders;
+        }
+    }
+
+    private Set<NodeId> storeOnPeers(SignedDump dump, Path file) throws IOException {
+        Set<NodeId> holders = new HashSet<>();
+        for (NodeId peer : ranking(dump).filter(network.reachable()::contains).toList()) {
+            Optional<URI> url = network.url(peer);
+            if (url.isPresent() && holders.size() < COPIES) {
+                try {
+                    new PeerDumps(client, url.get()).storeFile(dump, file);
+                    holders.add(peer);
+                } catch (ProblemException | PeerFailure e) {
+                    logRefusal(url.get(), e);
+                }
+            }
+        }
+        return holders;
+    }
+
     /**
      * Updates the peers that lack something, with the bytes of at most one dump for each. Returns how many nodes now
-     * have {@code newest}, which this node has.
+     * have {@code newest}.
      */
     int send(SignedDump newest) {
         Set<NodeId> peers = Set.copyOf(network.reachable());
-        Set<NodeId> replicas = replicas(newest, peers);
+        Map<SignedDump, Boolean> own = local.list().dumps();
+        boolean isHere = own.getOrDefault(newest, false);
+        Set<NodeId> replicas = isHere ? replicas(newest, peers) : substitutes;
         finished.entrySet().removeIf(peer -> !peers.contains(peer.getKey())
                 || !peer.getValue().equals(new Sent(newest, replicas.contains(peer.getKey()))));
         Map<NodeId, URI> urls = new HashMap<>();
         peers.stream().filter(peer -> !finished.containsKey(peer))
                 .forEach(peer -> network.url(peer).ifPresent(url -> urls.put(peer, url)));
-        int copies = 1 + (int) replicas.stream().filter(finished::containsKey).count();
+        int copies = (isHere ? 1 : 0) + (int) replicas.stream().filter(finished::containsKey).count();
         Map<URI, DumpHolder.Memory> answers = PeerDumps.listAll(client, urls.values());
         LaterDumps.compare(directory, answers.values());
-        Map<SignedDump, Boolean> own = answers.isEmpty() ? Map.of() : local.list().dumps();
         for (NodeId peer : urls.keySet()) {
             Optional<DumpHolder.Memory> theirs = Optional.ofNullable(answers.get(urls.get(peer)));
             Sent goal = new Sent(newest, replicas.contains(peer));
@@ -80,24 +128,50 @@ public final class DumpSender {
             List<SignedDump> lacking = listed.stream()
                     .filter(dump -> goal.isReplica() && own.get(dump) && !theirs.dumps().getOrDefault(dump, false))
                     .toList();
-            if (!lacking.isEmpty()) {
-                local.copy(lacking.contains(goal.newest()) ? goal.newest() : lacking.get(0), peer);
+            if (lacking.contains(goal.newest()) && !tryCopy(goal.newest(), peer)) {
+                LOG.warn("a server has no room for a dump of the directory url={}", url);
+                full.add(node);
+                return false;
             }
-            boolean isAccepted = listed.contains(goal.newest());
-            if (isAccepted && lacking.size() <= 1) {
+            boolean refusesOlder =
+                    !lacking.isEmpty() && !lacking.contains(goal.newest()) && !tryCopy(lacking.get(0), peer);
+            boolean hasNewest = lacking.contains(goal.newest()) || theirs.dumps().getOrDefault(goal.newest(), false);
+            boolean isAccepted = goal.isReplica() ? hasNewest : listed.contains(goal.newest());
+            if (isAccepted && (lacking.size() <= 1 || refusesOlder)) {
                 finished.put(node, goal);
             }
             return isAccepted;
         } catch (ProblemException | PeerFailure e) {
-            LOG.warn("a server did not accept a dump of the directory url={} cause={}", url, e.getMessage());
+            logRefusal(url, e);
             return false;
         }
     }
 
+    /** Returns false if the peer has no room. */
+    private boolean tryCopy(SignedDump dump, DumpHolder peer) {
+        try {
+            local.copy(dump, peer);
+            return true;
+        } catch (ProblemException e) {
+            if (NO_FREE_SLOT.matches(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static void logRefusal(URI url, RuntimeException cause) {
+        LOG.warn("a server did not accept a dump of the directory url={} cause={}", url, cause.getMessage());
+    }
+
+    private Stream<NodeId> ranking(SignedDump dump) {
+        Placement placement = network.placement();
+        return placement.ranking(placement.partition(new ChunkId(dump.directory()))).stream();
+    }
+
     /** Returns the peers that should have the bytes. This node has a further copy if it is no replica itself. */
     private Set<NodeId> replicas(SignedDump dump, Set<NodeId> peers) {
-        Placement placement = network.placement();
-        return placement.ranking(placement.partition(new ChunkId(dump.directory()))).stream()
+        return ranking(dump).filter(node -> !full.contains(node))
                 .filter(node -> node.equals(network.self()) || peers.contains(node)).limit(COPIES)
                 .filter(peers::contains).collect(Collectors.toSet());
     }

@@ -1,7 +1,6 @@
 package apidrive.directory.dump;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,6 +43,11 @@ public final class DumpWriter {
             Optional<Instant> dumpedAt) {
     }
 
+    /** Where a new dump goes. The file is deleted afterwards. */
+    interface Target {
+        void store(SignedDump dump, Path file) throws IOException;
+    }
+
     private record Written(Dump.Summary summary, String fingerprint) {
     }
 
@@ -59,6 +63,11 @@ public final class DumpWriter {
 
     /** Returns a dump on this node that has all changes: the last one if that does, or else a new one. */
     public SignedDump dumpIfChanged() {
+        return dumpIfChanged(local::storeFile);
+    }
+
+    /** Like {@link #dumpIfChanged()}, but passes a new dump to {@code target}. */
+    SignedDump dumpIfChanged(Target target) {
         Begun begun = directory.first(BEGIN, row -> new Begun(row.getLong(1), row.getLong(2), row.getString(3),
                 row.getString(4), Instants.nullable(row, 5))).orElseThrow();
         Optional<SignedDump> last = local.list().dumps().entrySet().stream().filter(Map.Entry::getValue)
@@ -72,7 +81,8 @@ public final class DumpWriter {
                     directory.update(MARK_UNCHANGED, begun.number());
                     return last.orElseThrow();
                 }
-                SignedDump dump = store(file, sign(file, written.get().summary(), begun));
+                SignedDump dump = sign(file, written.get().summary(), begun);
+                target.store(dump, file);
                 directory.update(MARK_DUMPED, written.get().fingerprint(), dump.at(), begun.number());
                 return dump;
             } finally {
@@ -116,15 +126,5 @@ public final class DumpWriter {
         long size = Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
         return SignedDump.sign(summary, begun.number(), new SignedDump.File(Digest.ofBytes(sha256.digest()), size),
                 key, masterKey);
-    }
-
-    private SignedDump store(Path file, SignedDump dump) throws IOException {
-        local.announce(dump);
-        try (InputStream in = Files.newInputStream(file)) {
-            for (int part = 0; part < dump.parts(); part++) {
-                local.store(dump.sha256(), part, in.readNBytes(SignedDump.PART_BYTES));
-            }
-        }
-        return dump;
     }
 }

@@ -16,6 +16,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Digest;
 
 /** The dumps in this node's own database. Thread-safe. */
@@ -89,6 +90,15 @@ public final class LocalDumps implements DumpHolder {
         if (part == 0) {
             requireRoom(dump);
         }
+        try {
+            storePart(dump, part, data);
+        } catch (SqlFailure e) {
+            throw e.is(SqlFailure.DISK_FULL) ? NO_FREE_SLOT.because("the disk of this server is full", e) : e;
+        }
+        disk.recordChange(data.length);
+    }
+
+    private void storePart(Digest dump, int part, byte[] data) {
         database.run(connection -> {
             Row listed = Sql.first(connection, LOCK, row -> new Row(row.getLong(1), row.getBoolean(2)), dump.bytes())
                     .orElseThrow(() -> NOT_FOUND.because("this server does not know the dump"));
@@ -105,7 +115,6 @@ public final class LocalDumps implements DumpHolder {
                 Sql.run(connection, COMPLETE, dump.bytes());
             }
         });
-        disk.recordChange(data.length);
     }
 
     /** On a full disk, a dump must fit into the space of those that have been deleted. */

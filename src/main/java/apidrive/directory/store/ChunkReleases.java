@@ -14,7 +14,7 @@ import apidrive.common.sql.Sql;
 /**
  * Releases the chunks of moved objects. The chunks stay for the restore window, because older backups know only them,
  * and they serve all reads meanwhile. They are released only while all pieces are intact, and none is in a
- * suspended store. Thread-safe.
+ * suspended store, and not if all dumps since the move have failed. Thread-safe.
  */
 public final class ChunkReleases {
     /** Twice the longest pause between dumps of the directory: after this time, a dump knows where new pieces are. */
@@ -29,6 +29,9 @@ public final class ChunkReleases {
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set) AND is_damaged
                             GROUP BY stripe HAVING count(*) > parity_pieces)
               FROM directory.piece_set AS moved WHERE state = 'active' AND release_at <= ?
+               AND NOT EXISTS (SELECT FROM directory.dump_status
+                                WHERE changed_at < now() - interval '110 minutes'
+                                  AND release_at - ? * interval '1 second' > COALESCE(dumped_at, '-infinity'))
              ORDER BY release_at LIMIT ? FOR NO KEY UPDATE SKIP LOCKED""";
     private static final String SET_RELEASE =
             "UPDATE directory.piece_set SET release_at = ? WHERE space = ? AND piece_set = ?";
@@ -61,7 +64,8 @@ public final class ChunkReleases {
         Instant dueBy = isEarly ? now.plus(restoreWindow).minus(minRetention()) : now;
         return database.inTransactionByIndex(connection -> {
             List<Due> sets = Sql.rows(connection, DUE, row -> new Due(row.getInt(1), row.getObject(2, UUID.class),
-                    row.getObject(3, UUID.class), row.getBoolean(4), row.getBoolean(5)), dueBy, limit);
+                    row.getObject(3, UUID.class), row.getBoolean(4), row.getBoolean(5)), dueBy,
+                    restoreWindow.toSeconds(), limit);
             for (Due due : sets) {
                 if (due.isLost()) {
                     Sql.run(connection, RETIRE, now.plus(restoreWindow), due.space(), due.set());

@@ -59,6 +59,28 @@ class DirectoryRestoreIT {
     }
 
     @Test
+    void servers_with_room_take_the_dumps_that_full_ones_refuse() {
+        Machine old = new Machine(folder, machines).start();
+        List<Machine> peers = List.of(old.joiner().start(), old.joiner().start(), old.joiner().start());
+        String first = old.dump(0);
+        Machine replica = await().until(() -> peers.stream().filter(peer -> peer.hasDump(first)).findAny(),
+                Optional::isPresent).get();
+        List<Machine> others = peers.stream().filter(peer -> peer != replica).toList();
+
+        replica.refuseDumps();
+        old.put("one");
+        String second = old.dump(1);
+        await().until(() -> others.stream().allMatch(peer -> peer.hasDump(second)));
+
+        old.refuseDumps();
+        old.put("two");
+        String third = old.dump(2);
+        await().until(() -> others.stream().allMatch(peer -> peer.hasDump(third))
+                && old.database.number("SELECT copies FROM directory.dump_status") == 2);
+        assertThat(old.hasDump(third)).isFalse();
+    }
+
+    @Test
     void a_replaced_directory_is_refused_until_it_is_adopted() throws Exception {
         Machine old = new Machine(folder, machines).start();
         Machine storage = old.joiner().withoutMasterKey().start();

@@ -147,6 +147,19 @@ final class Machine {
         }, row -> row != null && row.length == 5 && row[3].equals(Integer.toString(files)))[0];
     }
 
+    boolean hasDump(String id) {
+        return database.texts("SELECT encode(sha256, 'hex') FROM apidrive.directory_dump WHERE is_complete").stream()
+                .anyMatch(sha256 -> sha256.startsWith(id));
+    }
+
+    /** Makes PostgreSQL answer each part of a dump as it does on a full disk. */
+    void refuseDumps() {
+        database.execute("""
+                CREATE FUNCTION apidrive.refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER refuse BEFORE INSERT ON apidrive.directory_dump_part
+                    EXECUTE FUNCTION apidrive.refuse()""");
+    }
+
     /** Restores this dump, or the newest if {@code id} is null. */
     String restore(String id) {
         return command(tool -> new DirectoryRestore(tool).run(Optional.ofNullable(id), () -> true));

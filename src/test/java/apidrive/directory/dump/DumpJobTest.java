@@ -98,20 +98,30 @@ class DumpJobTest {
 
     @Test
     void large_dumps_share_a_limited_room_and_displace_none_of_earlier_days() {
-        List<SignedDump> small = IntStream.rangeClosed(1, 6)
+        List<SignedDump> small = IntStream.rangeClosed(2, 6)
                 .mapToObj(day -> dump(KEY, 1, 10 - day, NOON.minus(Duration.ofDays(day)))).toList();
-        List<SignedDump> large = IntStream.range(0, 10).mapToObj(hour -> SignedDump.sign(
+        List<SignedDump> large = IntStream.range(0, 14).mapToObj(hour -> SignedDump.sign(
                 new Dump.Summary(KEY.id().uuid(), 1, NOON.minus(Duration.ofHours(hour)), 0), 100 - hour,
                 new SignedDump.File(Digest.of(new byte[hour]), 100), KEY, MASTER)).toList();
         Map<SignedDump, Boolean> all = new HashMap<>();
         Stream.concat(small.stream(), large.stream()).forEach(dump -> all.put(dump, true));
 
-        assertThat(DumpRetention.kept(all, 200)).containsAll(small).containsAll(large.subList(0, 4)).hasSize(10);
+        SignedDump yesterday = large.get(13);
+        assertThat(DumpRetention.kept(all, 200)).containsAll(small).contains(yesterday).hasSize(9);
+        assertThat(DumpRetention.kept(all, 100)).containsAll(small).hasSize(8);
         assertThat(DumpRetention.kept(all, 0)).hasSameElementsAs(large.subList(0, 3));
 
         all.put(large.get(0), false);
         all.put(large.get(4), false);
-        assertThat(DumpRetention.kept(all, 200)).containsAll(large.subList(0, 4)).contains(large.get(5)).hasSize(11);
+        assertThat(DumpRetention.kept(all, 300)).containsAll(large.subList(0, 4)).contains(large.get(5)).hasSize(11);
+    }
+
+    @Test
+    void refused_dumps_take_no_day_from_a_stored_one() {
+        Map<SignedDump, Boolean> all = new HashMap<>();
+        IntStream.range(0, 17).forEach(day -> all.put(dump(KEY, 1, day, NOON.plus(Duration.ofDays(day))), day < 7));
+
+        assertThat(DumpRetention.kept(all, Long.MAX_VALUE)).filteredOn(all::get).hasSize(7);
     }
 
     @Test
