@@ -15,13 +15,10 @@ import apidrive.common.sql.Disk;
 
 /**
  * The room on the disk of an embedded directory. Only the node that runs the primary can measure it, so that node
- * reports it in the directory, where statements and the other nodes read it. Runs on every node. Thread-safe.
+ * reports it in the directory, for the other nodes and for the SQL function {@code directory.disk_room}. Runs on every
+ * node. Thread-safe.
  */
 public final class DirectoryDisk implements Job {
-    /** SQL for the last report, in bytes; the largest bigint if there is none. */
-    public static final String ROOM =
-            "(SELECT COALESCE(min(disk_room), %d) FROM directory.full_node)".formatted(Long.MAX_VALUE);
-
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** The most room for rows that a disk has when it is too full for uploads. */
     private static final long ROOM_ONLY_FOR_ROWS = 256 << 20;

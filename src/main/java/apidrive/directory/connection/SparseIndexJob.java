@@ -25,9 +25,10 @@ public final class SparseIndexJob implements Job {
               FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid JOIN pg_am ON pg_am.oid = relam
              WHERE CASE WHEN relnamespace = 'directory'::regnamespace AND amname = 'btree' AND indisvalid
                          AND current_setting('server_version_num')::integer >= 170000
-                        THEN has_table_privilege(indrelid, 'MAINTAIN') AND 2 * pg_table_size(indrelid) <= %s
+                        THEN has_table_privilege(indrelid, 'MAINTAIN')
+                         AND 2 * pg_table_size(indrelid) <= directory.disk_room()
                          AND pg_relation_size(indexrelid) > 2 * pg_table_size(indrelid) + pg_size_bytes('16 MB') END
-             ORDER BY random() LIMIT 1""".formatted(DirectoryDisk.ROOM);
+             ORDER BY random() LIMIT 1""";
     private static final String DROP_UNFINISHED = "SELECT directory.drop_unfinished_indexes()";
 
     private final Database database;

@@ -17,7 +17,6 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Action;
-import apidrive.directory.connection.DirectoryDisk;
 import apidrive.directory.search.index.NameIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +54,7 @@ public final class Fold {
                      FROM (SELECT DISTINCT * FROM (SELECT * FROM directory.changed_entry WHERE space = ? LIMIT ?)
                                                   AS waiting) AS batch
                      JOIN directory.searchable_space USING (space)) END
-              FROM %s AS disk (room)""".formatted(DirectoryDisk.ROOM);
+              FROM directory.disk_room() AS room""";
     private static final String WAITING = """
             SELECT number, entry, is_folder, action FROM directory.change
              WHERE space = ? AND position = 0 ORDER BY number LIMIT ?""";

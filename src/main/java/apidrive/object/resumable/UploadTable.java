@@ -1,5 +1,6 @@
 package apidrive.object.resumable;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.common.problem.Problem.OFFSET_MISMATCH;
 import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
 import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
@@ -46,6 +47,7 @@ final class UploadTable {
             INSERT INTO directory.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
                 created_at, expires_at, pin, uploader, owner, is_local)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+    private static final String IS_DISK_FULL = "SELECT WHERE directory.disk_room() = 0";
     private static final String FIND = "SELECT " + COLUMNS + " FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String OWNER = "SELECT owner FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = FIND + " FOR UPDATE";
@@ -99,12 +101,29 @@ final class UploadTable {
         this.database = database;
     }
 
-    /** Adds an upload, unless {@code check} then throws. {@code id} is the SHA-256 of its secret. */
+    /**
+     * Adds an upload, unless {@code check} then throws. {@code id} is the SHA-256 of its secret. Throws BUSY, and
+     * NO_FREE_SLOT if the directory's disk is full.
+     */
     void create(Digest id, Row row, Database.Step check) {
-        database.run(connection -> {
-            insert(connection, id, row);
-            check.on(connection);
-        });
+        writeBudget.await(row.owner().id());
+        try {
+            database.run(connection -> {
+                requireRoom(connection);
+                insert(connection, id, row);
+                check.on(connection);
+            });
+        } catch (ProblemException e) {
+            writeBudget.addRefusal(row.owner().id(), row.upload().metadata().length());
+            throw e;
+        }
+    }
+
+    /** The last bytes of an upload are in its row, so the limits on chunks do not cover them. */
+    private static void requireRoom(Connection connection) throws SQLException {
+        if (Sql.exists(connection, IS_DISK_FULL)) {
+            throw NO_FREE_SLOT.because("the disk of the server is full; ask the administrator for more space");
+        }
     }
 
     private static void insert(Connection connection, Digest id, Row row) throws SQLException {
@@ -126,7 +145,7 @@ final class UploadTable {
                 .orElseThrow(UploadTable::unknown);
     }
 
-    /** Takes over an upload. Throws UPLOAD_NOT_FOUND, or OFFSET_MISMATCH if it is not at {@code offset}. */
+    /** Takes over an upload. Throws UPLOAD_NOT_FOUND, NO_FREE_SLOT, or OFFSET_MISMATCH if not at {@code offset}. */
     Claim claim(Digest id, long offset, Instant now) {
         UUID writer = UUID.randomUUID();
         return database.inTransaction(connection -> {
@@ -134,6 +153,9 @@ final class UploadTable {
             if (row.upload().received() != offset) {
                 throw OFFSET_MISMATCH.because("the upload has " + row.upload().received() + " bytes, not " + offset)
                         .with("Upload-Offset", Long.toString(row.upload().received()));
+            }
+            if (row.pin().isPresent()) {
+                requireRoom(connection);  // the chunks of a refused save would count against the quota
             }
             Sql.run(connection, CLAIM, writer, id.bytes());
             return new Claim(id, writer, row);
@@ -147,14 +169,18 @@ final class UploadTable {
 
     /**
      * Saves the bytes received so far, of which {@code newBytes} arrived since the last call. This writes the whole
-     * state again, so a client that sends very small parts must wait. Throws BUSY, and like {@link #requireCurrent}.
+     * state again, so a client that sends very small parts must wait. Throws like {@link #create} and
+     * {@link #requireCurrent}.
      */
     void save(Claim claim, Upload upload, ObjectChunker.State state, long newBytes) {
         String owner = claim.row().owner().id();
         writeBudget.await(owner);
         writeBudget.add(owner, state.tree().length + state.tail().length - newBytes);
-        require(database.update(SAVE, nullable(upload.length()), upload.received(), state.tree(), state.tail(),
-                upload.expiresAt(), claim.id().bytes(), claim.writer()));
+        database.run(connection -> {
+            requireRoom(connection);
+            require(Sql.run(connection, SAVE, nullable(upload.length()), upload.received(), state.tree(), state.tail(),
+                    upload.expiresAt(), claim.id().bytes(), claim.writer()));
+        });
     }
 
     /**

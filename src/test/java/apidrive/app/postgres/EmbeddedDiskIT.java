@@ -105,7 +105,7 @@ class EmbeddedDiskIT {
 
         host = UUID.randomUUID();
         other.step(Instant.EPOCH);
-        assertThat(other.room()).isEqualTo(Long.MAX_VALUE).isEqualTo(database.number("SELECT " + DirectoryDisk.ROOM));
+        assertThat(other.room()).isEqualTo(Long.MAX_VALUE).isEqualTo(database.number("SELECT directory.disk_room()"));
     }
 
     private DirectoryDisk node(UUID id, Disk own) {

@@ -55,6 +55,19 @@ class UploadTableTest {
     }
 
     @Test
+    void a_full_disk_takes_no_new_upload_and_no_further_bytes() {
+        UploadTable.Row row = pinned(new UUID(1, 1), NOON.plus(HOUR));
+        uploads.create(digest(1), row, NO_CHECK);
+        UploadTable.Claim claim = uploads.claim(digest(1), 0, NOON);
+        database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', 0)");
+
+        assertThatThrownBy(() -> uploads.create(digest(2), row, NO_CHECK)).hasMessageContaining("is full");
+        assertThatThrownBy(() -> uploads.save(claim, row.upload(), row.state(), 1)).hasMessageContaining("is full");
+        assertThatThrownBy(() -> uploads.claim(digest(1), 0, NOON)).hasMessageContaining("is full");
+        uploads.delete(digest(1), NOON);
+    }
+
+    @Test
     void a_complete_upload_leaves_its_pin_to_the_object() {
         UUID pin = new UUID(4, 4);
         uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)), NO_CHECK);

@@ -7,7 +7,6 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
-import apidrive.directory.connection.DirectoryDisk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +26,15 @@ public final class ReindexJob implements Job {
             SELECT pg_relation_size('directory.text_file_by_word')
                    > CASE WHEN sum(bytes) > 0 THEN 4 * sum(bytes) + pg_size_bytes('16 MB')
                           ELSE 2 * current_setting('block_size')::integer END
-                   AND 4 * COALESCE(sum(bytes), 0) <= %s
-              FROM directory.text_space""".formatted(DirectoryDisk.ROOM);
+                   AND 4 * COALESCE(sum(bytes), 0) <= directory.disk_room()
+              FROM directory.text_space""";
     /** NULL without pg_trgm. */
     private static final String NAMES_BYTES =
             "SELECT pg_relation_size(to_regclass('directory.search_name_by_trigram'))";
     /** With usual names, a new index is smaller than its table. */
     private static final String NAMES_ARE_BLOATED = NAMES_BYTES
             + " > GREATEST(4 * pg_table_size('directory.search_name'), 2 * ?) + pg_size_bytes('16 MB')"
-            + " AND 4 * pg_table_size('directory.search_name') <= " + DirectoryDisk.ROOM;
+            + " AND 4 * pg_table_size('directory.search_name') <= directory.disk_room()";
     private static final String REBUILD_WORDS = "SELECT directory.rebuild_word_index()";
     private static final String REBUILD_NAMES = "SELECT directory.rebuild_name_index()";
 
