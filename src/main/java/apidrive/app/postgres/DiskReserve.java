@@ -2,6 +2,7 @@ package apidrive.app.postgres;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Two files that hold disk space back for an embedded PostgreSQL. The first is deleted when the disk fills up, so that
- * users can still delete files. The second is deleted only to start the server, because the program that filled the
- * disk may use up the space of the first. Both are created again when there is room.
+ * users can still delete files. Most of the second is freed only to start the server, because the program that
+ * filled the disk may use up the space of the first. Both are created again when there is room.
  */
 final class DiskReserve {
     static final int MIB = 1 << 20;
@@ -22,6 +23,7 @@ final class DiskReserve {
     private static final long SEGMENT_BYTES = 16 * MIB;  // the write-ahead log grows by files of this size
     private static final long RUNNING_BYTES = 4 * SEGMENT_BYTES;
     private static final long START_BYTES = 2 * SEGMENT_BYTES;
+    private static final long CONNECTION_BYTES = 8 * MIB;
     private static final int MARGIN_DIVISOR = 32;
     private static final long MIN_MARGIN_BYTES = 64 * MIB;  // for running uploads and their log
     private static final long MAX_MARGIN_BYTES = 512 * MIB;
@@ -75,17 +77,28 @@ final class DiskReserve {
     synchronized void adjust() {
         try {
             releaseBelow(SEGMENT_BYTES, forRunning);
-            restore(forStart, START_BYTES);
+            releaseForConnections();
+            restore(forStart, START_BYTES + CONNECTION_BYTES);
             restore(forRunning, RUNNING_BYTES);
         } catch (IOException e) {
             LOG.debug("could not adjust the disk reserve; the next call tries again", e);
         }
-        missingBytes = RUNNING_BYTES + START_BYTES - forRunning.toFile().length() - forStart.toFile().length();
+        missingBytes = RUNNING_BYTES + START_BYTES + CONNECTION_BYTES
+                - forRunning.toFile().length() - forStart.toFile().length();
     }
 
     private void releaseBelow(long neededBytes, Path file) throws IOException {
         if (freeBytes() < neededBytes && Files.deleteIfExists(file)) {
             LOG.warn("the disk is full: freed reserved space file={}", file);
+        }
+    }
+
+    /** Without any free space, PostgreSQL keeps running, but refuses new connections. */
+    private void releaseForConnections() throws IOException {
+        if (freeBytes() < MIB && forStart.toFile().length() > START_BYTES) {
+            try (FileChannel file = FileChannel.open(forStart, StandardOpenOption.WRITE)) {
+                file.truncate(file.size() - MIB);
+            }
         }
     }
 

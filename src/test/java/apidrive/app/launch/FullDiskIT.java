@@ -41,7 +41,7 @@ class FullDiskIT {
     @BeforeAll
     static void mountAndStart() throws Exception {
         Path mountPoint = Files.createDirectory(folder.resolve("disk"));
-        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=380m", "tmpfs", mountPoint.toString()) == 0,
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=388m", "tmpfs", mountPoint.toString()) == 0,
                 "mounting needs root");
         disk = mountPoint;
         start();

@@ -108,6 +108,20 @@ class EmbeddedDiskIT {
         assertThat(other.room()).isEqualTo(Long.MAX_VALUE).isEqualTo(database.number("SELECT directory.disk_room()"));
     }
 
+    @Test
+    void the_reserve_for_a_start_gives_a_little_room_for_connections() throws Exception {
+        DiskReserve reserve = new DiskReserve(folder);
+        reserve.adjust();
+        resize(104);
+        reserve.adjust();
+
+        for (int mib = 40; mib >= 32; mib--) {
+            resize(mib);
+            reserve.adjust();
+            assertThat(reserve.freeBytes()).isEqualTo(mib > 32 ? DiskReserve.MIB : 0);
+        }
+    }
+
     private DirectoryDisk node(UUID id, Disk own) {
         runner.update("INSERT INTO directory.full_node VALUES (?, '')", id);
         return new DirectoryDisk(runner, () -> true, () -> Optional.of(host), id, own);
