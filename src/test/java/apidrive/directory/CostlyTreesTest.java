@@ -54,16 +54,16 @@ class CostlyTreesTest {
         database.close();
     }
 
-    /** With one more step, a statement ends when it leaves a folder, and not when it enters one. */
+    /** With one more step, the statements end at other places. */
     @ParameterizedTest
     @ValueSource(strings = {"", "one-more-step/"})
-    void an_s3_listing_finds_keys_among_empty_folders_with_little_disk(String more) {
+    void an_s3_listing_finds_keys_among_empty_folders_without_temporary_files(String more) {
         String wide = DEEP + more + "wide/";
         createWideFolder("bucket/" + wide);
         database.execute("UPDATE directory.entry SET is_explicit = key ~ '^report (119..|15000)/'");
         Database limited = Database.of(() -> {
             Connection connection = database.superuser().getConnection();
-            Sql.run(connection, "SET temp_file_limit = '20MB'");
+            Sql.run(connection, "SET temp_file_limit = 0");
             return connection;
         });
 

@@ -24,7 +24,10 @@ import apidrive.directory.listing.Entry;
  * Finds the keys and common prefixes for a page of an S3 listing. The calling method owns the transaction.
  */
 record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
-    /** Of one statement. PostgreSQL keeps up to 5 KB for each step, and empty folders need steps but give no key. */
+    /**
+     * Of one statement; empty folders need steps but give no key. PostgreSQL keeps all steps, so each counts once more
+     * for every 256 bytes of its path and stack. They then fit into the default work_mem, and need no temporary file.
+     */
     private static final int MAX_STEPS = 4_000;
     /**
      * Walks the tree in the order of the keys. {@code folders} and the {@code lengths} of their paths are a stack of
@@ -44,7 +47,8 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                 SELECT 0, ?::bigint[], ?::integer[], ?::integer, ?::text COLLATE "C", NULL::bigint,
                        NULL::text COLLATE "C", NULL::text COLLATE "C", NULL::text COLLATE "C", NULL::text COLLATE "C"
                  UNION ALL
-                SELECT step + 1, folders[:depth] || child.entry, lengths[:depth] || length(path),
+                SELECT LEAST(%1$d, step + 1 + (octet_length(lowest) + 12 * depth) / 256),
+                       folders[:depth] || child.entry, lengths[:depth] || length(path),
                        CASE WHEN path IS NULL THEN depth - 1
                             WHEN child.common IS NOT NULL
                             THEN length(child.common) - length(replace(left(child.common, -1), '/', ''))
