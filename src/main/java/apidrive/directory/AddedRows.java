@@ -117,11 +117,9 @@ public final class AddedRows {
         bytes += (long) RowUsage.NAME_COPIES * length(key);
     }
 
-    /** Counts these rows against the limit of the disk, unless the change only frees space. Throws NO_FREE_SLOT. */
+    /** Counts these rows against the limit of the disk. Throws NO_FREE_SLOT. */
     void chargeDisk(Action action, Caller caller) {
-        if (!action.isDeletion() || needsReserve) {
-            diskLimit.add(action, caller, writtenBytes());
-        }
+        diskLimit.add(action, caller, writtenBytes(), action.isDeletion() && !needsReserve);
     }
 
     long bytes() {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import apidrive.common.owner.Owner;
+import apidrive.common.sql.Disk;
 import apidrive.directory.right.Caller;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -17,10 +18,13 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
  * can add up to more than the disk, and indexes can take much more than is counted. Thread-safe.
  *
  * <p>While the disk is full, each account may write a few rows a day, and so may all strangers together. A list of
- * forbidden actions was rejected: the same action can close a bucket, or store large rules in it.
+ * forbidden actions was rejected: the same action can close a bucket, or store large rules in it. Deletions
+ * also add rows, and have an allowance of their own. On an exhausted disk, only administrators change files, so that
+ * the rest stays for sign-ins and resets.
  */
 public final class DiskLimit {
     private static final long DAILY_BYTES = 1 << 20;  // about 700 small files
+    private static final long DAILY_FREEING_BYTES = 4 << 20;  // about 5,000 deletions
     private static final int MAX_OWNERS = 10_000;
     private static final Set<Action> UNLIMITED = Set.of(Action.PURGE, Action.CHANGE_LOCK, Action.REWIND);
     /** Only the work shows whether one of these frees space, as an abort does, or adds rows, as a marker does. */
@@ -30,15 +34,26 @@ public final class DiskLimit {
     private static final int DISK_BYTES_PER_BYTE = 8;  // rows of long names take about five, with all indexes
     private static final long MIN_BULK_BYTES = 64 << 10;
 
+    /** What one owner has written today: all that added rows, and all with an action that may free space. */
+    private record Used(AtomicLong adding, AtomicLong freeing) {
+        Used() {
+            this(new AtomicLong(), new AtomicLong());
+        }
+
+        boolean stops(Action action) {
+            return MAY_FREE.contains(action) ? freeing.get() > DAILY_FREEING_BYTES : adding.get() > DAILY_BYTES;
+        }
+    }
+
     private final LongSupplier room;
-    private final LoadingCache<String, AtomicLong> usedBytes = Caffeine.newBuilder().maximumSize(MAX_OWNERS)
-            .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(any -> new AtomicLong());
+    private final LoadingCache<String, Used> usedBytes = Caffeine.newBuilder().maximumSize(MAX_OWNERS)
+            .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(any -> new Used());
 
     DiskLimit(LongSupplier room) {
         this.room = room;
     }
 
-    /** Returns the bytes that the disk has left: 0 if it is full, {@link Long#MAX_VALUE} if that is unknown. */
+    /** Returns {@link Disk#roomForRows} of the directory's disk. */
     public long room() {
         return room.getAsLong();
     }
@@ -56,26 +71,49 @@ public final class DiskLimit {
         }
     }
 
-    /** Throws NO_FREE_SLOT if this change must not begin. Measures the disk only if the allowance is used up. */
+    /** Throws NO_FREE_SLOT if this change must not begin. */
     void require(Action action, Caller caller) {
-        AtomicLong used = usedBytes.getIfPresent(owner(caller));
-        if (used != null && used.get() > DAILY_BYTES && !MAY_FREE.contains(action) && isLimited(action, caller)
-                && room() == 0) {
+        long left = room();
+        requireNotExhausted(left, caller);
+        if (left <= 0 && isLimited(action, caller) && usedBy(caller).stops(action)) {
             throw full();
         }
     }
 
-    /** Counts the rows of a change after its work. Throws like {@link #add(Caller, long)}. */
-    void add(Action action, Caller caller, long bytes) {
-        if (isLimited(action, caller)) {
-            add(caller, bytes);
+    /** Counts the rows of a change after its work. Unless it only frees space, throws like the other method. */
+    void add(Action action, Caller caller, long bytes, boolean onlyFrees) {
+        if (isLimited(action, caller) && room() <= 0) {
+            if (MAY_FREE.contains(action)) {
+                usedBy(caller).freeing().addAndGet(bytes);
+            }
+            if (!onlyFrees) {
+                add(caller, bytes);
+            }
         }
     }
 
     /** Counts bytes of rows while the disk is full. Throws NO_FREE_SLOT if the allowance was used up before. */
     public void add(Caller caller, long bytes) {
-        if (bytes > 0 && room() == 0 && usedBytes.get(owner(caller)).getAndAdd(bytes) > DAILY_BYTES) {
+        long left = room();
+        requireNotExhausted(left, caller);
+        if (bytes > 0 && left <= 0 && usedBy(caller).adding().getAndAdd(bytes) > DAILY_BYTES) {
             throw full();
+        }
+    }
+
+    /** Counts the rows of a change that is rolled back. They take room until PostgreSQL vacuums them. */
+    void addFailed(Caller caller, long bytes) {
+        if (room() <= 0) {
+            long counted = Math.min(bytes, DAILY_BYTES / 4);  // one refused copy must not take the whole allowance
+            usedBy(caller).adding().addAndGet(counted);
+            usedBy(caller).freeing().addAndGet(counted);
+        }
+    }
+
+    private static void requireNotExhausted(long left, Caller caller) {
+        if (left == Disk.EXHAUSTED && (!caller.isAdministrator() || caller.equals(Caller.LIFECYCLE))) {
+            throw NO_FREE_SLOT.because("the disk of the server is so full that it accepts no changes; ask the "
+                    + "administrator for more space");
         }
     }
 
@@ -83,8 +121,8 @@ public final class DiskLimit {
         return !UNLIMITED.contains(action) && !caller.equals(Caller.LIFECYCLE);
     }
 
-    private static String owner(Caller caller) {
-        return caller.owner().isStranger() ? Owner.STRANGERS : caller.owner().id();
+    private Used usedBy(Caller caller) {
+        return usedBytes.get(caller.owner().isStranger() ? Owner.STRANGERS : caller.owner().id());
     }
 
     private static RuntimeException full() {

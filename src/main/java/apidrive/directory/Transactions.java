@@ -159,6 +159,9 @@ public final class Transactions {
                 writeBudget.addTimeout(owner);
             }
             throw e;
+        } catch (RuntimeException e) {
+            changes.forEach(change -> diskLimit.addFailed(change.caller(), change.rows().writtenBytes()));
+            throw e;
         } finally {
             writeBudget.add(owner, changes.stream().mapToLong(change -> change.rows().writtenBytes()).sum());
         }
@@ -170,6 +173,7 @@ public final class Transactions {
             checks.on(change.connection());
         } catch (ProblemException e) {
             writeBudget.addRefusal(change.caller().owner().id(), change.rows().bytes());
+            diskLimit.addFailed(change.caller(), change.rows().writtenBytes());
             throw e;
         }
     }

@@ -24,6 +24,7 @@ import apidrive.common.batch.FixedClient;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.tree.Label;
@@ -82,7 +83,7 @@ class RowLimitTest {
     private final Buckets buckets = new Buckets(directory, runner);
     private final DeadProperties properties = new DeadProperties(directory);
     private final Annotations annotations = new Annotations(directory, runner);
-    private boolean isDiskFull;
+    private long diskRoom = Long.MAX_VALUE;
     private Caller ada;
 
     @BeforeEach
@@ -454,7 +455,7 @@ class RowLimitTest {
 
     @Test
     void on_a_full_disk_each_owner_writes_a_few_rows_and_can_still_delete() {
-        isDiskFull = true;
+        diskRoom = 0;
         FilePath file = put("bucket/key");
         buckets.setVersioning("ada", "bucket", ada, true);
         Multiparts uploads = new Multiparts(directory, runner);
@@ -471,7 +472,7 @@ class RowLimitTest {
         uploads.abort("ada", upload.id(), ada);
         trash.addMoved(file, ada, Precondition.NONE);
         directory.createFolder(path("of another owner/"), ROOT);
-        isDiskFull = false;
+        diskRoom = Long.MAX_VALUE;
         put("later");
     }
 
@@ -481,11 +482,45 @@ class RowLimitTest {
         directory.createFolder(path("large/" + ("y".repeat(40) + "/").repeat(90)), ada);
         put("small/file");
         FilePath copy = FilePath.parse("public", "copy/");
-        isDiskFull = true;
+        diskRoom = 0;
 
         assertThatThrownBy(() -> directory.requireSource(path("large/"), copy, ada, Precondition.NONE, false))
                 .matches(NO_FREE_SLOT::matches);
         directory.requireSource(path("small/"), copy, ada, Precondition.NONE, false);
+    }
+
+    @Test
+    void on_a_full_disk_changes_that_fail_use_the_allowance() {
+        diskRoom = 0;
+
+        for (int i = 0; i < 5; i++) {
+            assertThatThrownBy(() -> directory.run(Action.COPY, path("a/"), ada, change -> {
+                change.rows().addRewritten(2 << 20);
+                throw new IllegalStateException("too deep");
+            })).hasMessage("too deep");
+        }
+
+        assertThatThrownBy(() -> put("next")).matches(NO_FREE_SLOT::matches);
+    }
+
+    @Test
+    void on_a_full_disk_deletions_have_an_allowance_of_their_own() {
+        diskRoom = 0;
+        directory.run(Action.TRASH, path("a/"), ada, change -> change.rows().addRewritten(5 << 20));
+
+        FilePath file = put("next");
+
+        assertThatThrownBy(() -> trash.add(file, ada, Precondition.NONE)).matches(NO_FREE_SLOT::matches);
+    }
+
+    @Test
+    void on_an_exhausted_disk_only_administrators_change_files() {
+        FilePath file = put("file");
+        diskRoom = Disk.EXHAUSTED;
+
+        assertThatThrownBy(() -> trash.add(file, ada, Precondition.NONE)).matches(NO_FREE_SLOT::matches);
+        assertThatThrownBy(() -> directory.admitWrite(ada, 1)).matches(NO_FREE_SLOT::matches);
+        trash.add(file, ROOT, Precondition.NONE);
     }
 
     /** Shares the bucket with everybody, and returns a caller without an account. */
@@ -497,7 +532,7 @@ class RowLimitTest {
 
     private Directory newNode() {
         return new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { },
-                (change, action) -> { }, () -> isDiskFull ? 0 : Long.MAX_VALUE);
+                (change, action) -> { }, () -> diskRoom);
     }
 
     /** Stands for rows that would take long to write. */

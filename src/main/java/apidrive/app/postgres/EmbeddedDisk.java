@@ -67,6 +67,9 @@ final class EmbeddedDisk implements Disk {
 
     @Override
     public long roomForRows() {
+        if (!reserve.isComplete() && !hasWorkingSpace()) {
+            return EXHAUSTED;
+        }
         return Math.max(0, reserve.unreservedBytes() - reserve.marginBytes() / 2);
     }
 

@@ -6,6 +6,9 @@ import apidrive.common.text.LowerCase;
 
 /** The disk on which PostgreSQL stores the database of a node. Thread-safe. */
 public interface Disk {
+    /** The {@link #roomForRows} of a disk that has used up its reserve too. PostgreSQL needs the rest to run. */
+    long EXHAUSTED = -1;
+
     /** How much room the disk has for uploads. */
     enum State {
         OK, LOW, FULL, UNKNOWN;
@@ -31,8 +34,8 @@ public interface Disk {
     boolean mayGrow();
 
     /**
-     * Returns the bytes by which the directory may grow, from 0; {@link Long#MAX_VALUE} if the node cannot measure
-     * them. They include half of the space that uploads leave free.
+     * Returns the bytes by which the directory may grow, or {@link #EXHAUSTED}; {@link Long#MAX_VALUE} if the node
+     * cannot measure them. They include half of the space that uploads leave free.
      */
     long roomForRows();
 

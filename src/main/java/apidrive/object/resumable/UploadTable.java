@@ -47,7 +47,7 @@ final class UploadTable {
             INSERT INTO directory.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
                 created_at, expires_at, pin, uploader, owner, is_local)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
-    private static final String IS_DISK_FULL = "SELECT WHERE directory.disk_room() = 0";
+    private static final String IS_DISK_FULL = "SELECT WHERE directory.disk_room() <= 0";
     private static final String FIND = "SELECT " + COLUMNS + " FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String OWNER = "SELECT owner FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = FIND + " FOR UPDATE";

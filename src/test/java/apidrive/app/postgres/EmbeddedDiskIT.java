@@ -120,6 +120,7 @@ class EmbeddedDiskIT {
             reserve.adjust();
             assertThat(reserve.freeBytes()).isEqualTo(mib > 32 ? DiskReserve.MIB : 0);
         }
+        assertThat(new EmbeddedDisk(reserve, runner).roomForRows()).isEqualTo(Disk.EXHAUSTED);
     }
 
     private DirectoryDisk node(UUID id, Disk own) {
