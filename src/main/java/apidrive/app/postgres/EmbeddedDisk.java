@@ -22,6 +22,8 @@ final class EmbeddedDisk implements Disk {
 
     /** Does not truncate the file: a program that fills the disk would take the freed space. */
     private static final String VACUUM = "VACUUM (INDEX_CLEANUP ON, TRUNCATE OFF) %s";
+    private static final String NEEDS_CHECKPOINT =
+            "SELECT FROM pg_control_checkpoint() WHERE pg_current_wal_lsn() - redo_lsn > " + CHECKPOINT_BYTES;
     private static final String EXTENSION = "CREATE EXTENSION IF NOT EXISTS pg_freespacemap";
     /** Large values are in the TOAST table. Ignores small gaps, and subtracts a tenth for the headers of rows. */
     private static final String REUSABLE = """
@@ -80,6 +82,9 @@ final class EmbeddedDisk implements Disk {
 
     @Override
     public long vacuum(String table) {
+        if (!mayGrow() && superuser.first(NEEDS_CHECKPOINT, row -> true).isPresent()) {
+            limitLog(CHECKPOINT_BYTES);  // for the small rows that no caller records
+        }
         return superuser.autocommit(connection -> {
             Sql.run(connection, VACUUM.formatted(table));
             Sql.run(connection, EXTENSION);

@@ -1,6 +1,7 @@
 package apidrive.object.owner;
 
 import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
@@ -28,6 +29,7 @@ import apidrive.common.job.Threads;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.sql.SqlFailure;
 import com.google.common.collect.Sets;
 import org.slf4j.Logger;
@@ -92,6 +94,7 @@ public final class DeletedDataJob implements Job {
     /** Not the budget of the history, but an upper bound of it. */
     private static final String WITH_TOO_MUCH_HISTORY =
             "SELECT name FROM directory.space WHERE quota IS NOT NULL AND stored - used - GREATEST(quota, peak) > ?";
+    private static final String IS_DISK_EXHAUSTED = "SELECT directory.disk_room() = " + Disk.EXHAUSTED;
     private static final String TOO_MANY = "too many of your uploads were deleted or have failed in the last 60 days; "
             + "try again later, or ask an administrator to lift your limit";
     private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
@@ -108,6 +111,7 @@ public final class DeletedDataJob implements Job {
     private final Supplier<Optional<Capacity>> certainCapacity;
     private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
     private volatile Set<String> waiting = Set.of();  // ids of payers
+    private volatile boolean isDiskExhausted;
 
     /** {@code certainCapacity} is empty while a node is away, which must not end a restore window within a quota. */
     public DeletedDataJob(Database directory, BooleanSupplier isDirectoryUp, StrangersShare share,
@@ -134,6 +138,7 @@ public final class DeletedDataJob implements Job {
         long begin = System.nanoTime();
         try {
             if (isDirectoryUp.getAsBoolean()) {
+                isDiskExhausted = directory.first(IS_DISK_EXHAUSTED, row -> row.getBoolean(1)).orElseThrow();
                 limit(payers(now), now);
             }
         } catch (SqlFailure | ProblemException e) {
@@ -145,9 +150,13 @@ public final class DeletedDataJob implements Job {
 
     /**
      * Throws QUOTA_EXCEEDED if the last step found that the payer may not upload further bytes. Waits while its excess
-     * is being freed, and throws BUSY if that takes too long.
+     * is being freed, and throws BUSY if that takes too long. Throws NO_FREE_SLOT if the directory's disk has no room
+     * even for the released pin of a failed upload.
      */
     void requireAllowed(Owner payer) {
+        if (isDiskExhausted) {
+            throw NO_FREE_SLOT.because("the disk of the server is full; ask the administrator for more space");
+        }
         if (waiting.contains(payer.id())) {
             Optional<QueueState> request = Client.current().map(Client::queueState);
             request.ifPresent(state -> state.setAwaitsTransfer(true));

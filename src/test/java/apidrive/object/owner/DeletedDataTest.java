@@ -36,6 +36,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -363,6 +364,22 @@ class DeletedDataTest {
             first.get().is(201);
         } finally {
             end.complete(null);
+        }
+    }
+
+    @Test
+    void no_upload_begins_while_the_disk_of_the_directory_is_exhausted() {
+        try (TestDatabase database = TestDatabase.migrated()) {
+            DeletedDataJob job = jobOfFullDrive(new Database(database.runner()));
+            Owner owner = Owner.ofAccount(UUID.randomUUID());
+
+            database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', -1)");
+            job.step(Instant.EPOCH);
+            assertThat(catchThrowable(() -> job.requireAllowed(owner))).hasMessageContaining("disk");
+
+            database.execute("UPDATE directory.full_node SET disk_room = 0");
+            job.step(Instant.EPOCH);
+            job.requireAllowed(owner);
         }
     }
 
