@@ -51,8 +51,8 @@ public final class Fold {
                                       SELECT FROM directory.search_name
                                        WHERE space = batch.space AND entry = batch.entry
                                          AND lower(rtrim(key, '/')) IN (name, entry::text))))
-                     FROM (SELECT DISTINCT * FROM (SELECT * FROM directory.changed_entry WHERE space = ? LIMIT ?)
-                                                  AS waiting) AS batch
+                     FROM (SELECT DISTINCT space, entry
+                             FROM (SELECT * FROM directory.changed_entry WHERE space = ? LIMIT ?) AS waiting) AS batch
                      JOIN directory.searchable_space USING (space)) END
               FROM directory.disk_room() AS room""";
     private static final String WAITING = """
