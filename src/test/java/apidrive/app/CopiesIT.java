@@ -78,7 +78,7 @@ class CopiesIT {
         assertThat(copies(five)).isEqualTo(5);
         Chunk one = chunk(2);
         put(nodes.get(0), one, "?copies=1");
-        assertThat(copies(one)).isEqualTo(1);
+        soon().until(() -> copies(one) == 1);  // a slow write also goes to a fallback node
         assertThat(put(nodes.get(0), chunk(3), "?copies=9").status()).isEqualTo(400);
     }
 

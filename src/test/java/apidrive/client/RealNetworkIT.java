@@ -77,24 +77,27 @@ class RealNetworkIT {
     }
 
     @Test
-    void put_makes_three_copies_and_lists_all_three_replicas() throws Exception {
+    void put_makes_three_copies_and_lists_three_servers_for_each_chunk() throws Exception {
         Cli.Run run = Cli.run("put", file, "--server", nodes.get(3).uri(""), "--json");
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.file().text("Network")).contains("default");
         assertThat(run.file().number("MinReplicas").getAsLong()).isGreaterThanOrEqualTo(2);
+        // A write that takes two seconds also goes to a fallback node. That node may confirm the write, and so be
+        // listed. It hands its copy off within five minutes.
         Manifest manifest = manifest();
-        for (int order = 0; order < CHUNKS; order++) {
-            String copies = COUNT + " WHERE id = '" + manifest.id(order) + "'";
-            List<URI> urls = manifest.urls(order);
-            assertThat(urls).hasSize(3).doesNotHaveDuplicates();
-            assertThat(urls.subList(0, 2)).allMatch(url -> nodeOf(url).database().number(copies) == 1);
-            soon().pollDelay(Duration.ZERO).until(() -> nodeOf(urls.get(2)).database().number(copies) == 1);
-        }
-        // A write that takes two seconds also goes to a fallback node, which hands its copy off within five minutes.
-        soon().atMost(Duration.ofMinutes(7))
-                .until(() -> nodes.stream().mapToLong(node -> node.database().number(COUNT)).sum(),
-                        copies -> copies == 3 * CHUNKS);
+        soon().atMost(Duration.ofMinutes(7)).untilAsserted(() -> {
+            Map<String, Set<URI>> holders = holders();
+            List<Long> listedHolders = new ArrayList<>();
+            for (int order = 0; order < CHUNKS; order++) {
+                List<URI> listed = manifest.urls(order);
+                Set<URI> actual = holders.get(manifest.id(order).toString());
+                assertThat(listed).hasSize(3).doesNotHaveDuplicates();
+                assertThat(actual).hasSize(3).contains(listed.get(2));
+                listedHolders.add(listed.stream().filter(actual::contains).count());
+            }
+            assertThat(listedHolders).isSubsetOf(2L, 3L).contains(3L);
+        });
     }
 
     @Test
@@ -155,8 +158,7 @@ class RealNetworkIT {
         storeSmall(nodes.get(1), PAGE + 500);
         TestNode alone = nodes.get(1);  // the only node in its zone, so it has a copy of every chunk
         String token = token(alone);
-        long kept = alone.database().number(COUNT);
-        assertThat(kept).as("more than a page").isGreaterThan(PAGE);
+        long kept = soon().until(() -> alone.database().number(COUNT), count -> count == PAGE + 500);
         String expired = ids(alone).iterator().next();
         nodes.forEach(node -> node.database().execute(
                 "UPDATE apidrive.chunk SET leased_until = now() - interval '1 minute' WHERE id = '" + expired + "'"));
@@ -218,8 +220,14 @@ class RealNetworkIT {
                 Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text())).toString();
     }
 
-    private TestNode nodeOf(URI place) {
-        return nodes.stream().filter(node -> node.uri("/api/drive/retrieve").equals(place)).findFirst().orElseThrow();
+    /** Returns the URLs of the nodes that have a copy, by the id of the chunk. */
+    private Map<String, Set<URI>> holders() throws SQLException {
+        Map<String, Set<URI>> holders = new HashMap<>();
+        for (TestNode node : nodes) {
+            URI url = node.uri("/api/drive/retrieve");
+            ids(node).forEach(id -> holders.computeIfAbsent(id, any -> new HashSet<>()).add(url));
+        }
+        return holders;
     }
 
     private Manifest manifest() throws Exception {
