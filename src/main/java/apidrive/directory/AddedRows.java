@@ -24,6 +24,7 @@ public final class AddedRows {
     private long logBytes;
     private long rewrittenBytes;
     private boolean needsReserve;
+    private boolean isDiskCharged;
 
     AddedRows(DiskLimit diskLimit) {
         this.diskLimit = diskLimit;
@@ -119,7 +120,15 @@ public final class AddedRows {
 
     /** Counts these rows against the limit of the disk. Throws NO_FREE_SLOT. */
     void chargeDisk(Action action, Caller caller) {
+        isDiskCharged = true;
         diskLimit.add(action, caller, writtenBytes(), action.isDeletion() && !needsReserve);
+    }
+
+    /** Counts these rows as rolled back, unless {@link #chargeDisk} has counted them. */
+    void chargeDiskForFailure(Caller caller) {
+        if (!isDiskCharged) {
+            diskLimit.addFailed(caller, writtenBytes());
+        }
     }
 
     long bytes() {

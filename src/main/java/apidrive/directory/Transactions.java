@@ -154,13 +154,12 @@ public final class Transactions {
         String owner = changes.get(0).caller().owner().id();
         try {
             return work.on(changes.get(0).connection());
-        } catch (SQLException e) {
-            if (path.isFolder() && QUERY_CANCELED.equals(e.getSQLState())) {  // a file times out only under load
+        } catch (SQLException | RuntimeException e) {
+            boolean isTimeout = e instanceof SQLException sql && QUERY_CANCELED.equals(sql.getSQLState());
+            if (isTimeout && path.isFolder()) {  // a file times out only under load
                 writeBudget.addTimeout(owner);
             }
-            throw e;
-        } catch (RuntimeException e) {
-            changes.forEach(change -> diskLimit.addFailed(change.caller(), change.rows().writtenBytes()));
+            changes.forEach(change -> change.rows().chargeDiskForFailure(change.caller()));
             throw e;
         } finally {
             writeBudget.add(owner, changes.stream().mapToLong(change -> change.rows().writtenBytes()).sum());
@@ -173,7 +172,7 @@ public final class Transactions {
             checks.on(change.connection());
         } catch (ProblemException e) {
             writeBudget.addRefusal(change.caller().owner().id(), change.rows().bytes());
-            diskLimit.addFailed(change.caller(), change.rows().writtenBytes());
+            change.rows().chargeDiskForFailure(change.caller());
             throw e;
         }
     }

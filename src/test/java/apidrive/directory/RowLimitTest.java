@@ -26,6 +26,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -501,6 +502,33 @@ class RowLimitTest {
         }
 
         assertThatThrownBy(() -> put("next")).matches(NO_FREE_SLOT::matches);
+    }
+
+    @Test
+    void on_a_full_disk_changes_that_the_database_refuses_use_the_allowance() {
+        diskRoom = 0;
+
+        for (int i = 0; i < 5; i++) {
+            assertThatThrownBy(() -> directory.run(Action.COPY, path("a/"), ada, change -> {
+                change.rows().addRewritten(2 << 20);
+                Sql.run(change.connection(), "SELECT 1 / 0");
+            })).isInstanceOf(SqlFailure.class);
+        }
+
+        assertThatThrownBy(() -> put("next")).matches(NO_FREE_SLOT::matches);
+    }
+
+    @Test
+    void on_a_full_disk_a_refused_change_counts_once() {
+        put("first");
+        setCounted(LIMIT);
+        diskRoom = 0;
+
+        assertThatThrownBy(() -> directory.run(Action.COPY, path("a/"), ada, change -> change.rows().addText(900_000)))
+                .matches(QUOTA_EXCEEDED::matches);
+
+        setCounted(0);
+        put("next");
     }
 
     @Test
