@@ -5,6 +5,9 @@ import static apidrive.common.problem.Problem.PROVIDER_FAILED;
 import static apidrive.http.oidc.OidcHttp.quote;
 
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
@@ -135,9 +139,23 @@ public record OidcClient(OidcHttp http, Provider provider, OidcSettings settings
         IDTokenValidator validator = new IDTokenValidator(metadata.getIssuer(), clientId(),
                 new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, new ImmutableJWKSet<>(keys())), null);
         try {
-            return validator.validate(token, attempt.nonce()).toJSONObject();
+            IDTokenClaimsSet claims = validator.validate(token, attempt.nonce());
+            requireForThisClientNow(claims, Duration.ofSeconds(validator.getMaxClockSkew()));
+            return claims.toJSONObject();
         } catch (BadJOSEException | JOSEException e) {
             throw PROVIDER_FAILED.because("the provider's ID token is not valid: " + quote(e.getMessage()), e);
+        }
+    }
+
+    /** The library ignores {@code azp} (OpenID Connect Core 1.0 §2) and {@code nbf} (RFC 7519 §4.1.5). */
+    private void requireForThisClientNow(IDTokenClaimsSet claims, Duration clockSkew) throws BadJOSEException {
+        String party = claims.getStringClaim("azp");
+        if (party != null && !party.equals(settings.clientId())) {
+            throw new BadJOSEException("it was issued to another client (azp)");
+        }
+        Date notBefore = claims.getDateClaim("nbf");
+        if (notBefore != null && notBefore.toInstant().isAfter(Instant.now().plus(clockSkew))) {
+            throw new BadJOSEException("its validity begins in the future (nbf); check the clocks");
         }
     }
 

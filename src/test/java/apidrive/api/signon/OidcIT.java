@@ -154,9 +154,9 @@ class OidcIT {
 
     @ParameterizedTest
     @CsvSource({"iss, https://evil.example.org, iss", "aud, another-client, aud", "nonce, another, nonce",
-        "nonce, , nonce", "exp, 1000000000, Expired"})
+        "nonce, , nonce", "exp, 1000000000, Expired", "azp, another-client, azp", "nbf, 9000000000, nbf"})
     void refuses_an_id_token_with_a_wrong_claim(String claim, String value, String reason) {
-        provider.set("idToken", new Document().with(claim, claim.equals("exp") ? Long.valueOf(value) : value));
+        provider.set("idToken", new Document().with(claim, claim.matches("exp|nbf") ? Long.valueOf(value) : value));
 
         Reply refusal = trip("1").complete().is(502);
 
