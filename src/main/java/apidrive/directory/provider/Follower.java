@@ -70,8 +70,6 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
             "SELECT FROM directory.provider_link WHERE account = ? AND kind <> ? AND made_administrator";
     private static final String RIGHTS_SUSPENDED =
             "SELECT FROM directory.origin WHERE kind = 'administrator' AND person = ? AND needs_review";
-    private static final String OTHER_ADMINISTRATOR =
-            "SELECT FROM directory.account WHERE is_administrator AND NOT is_disabled AND account <> ? LIMIT 1";
     /** A reset of an account that has changed the provider then suspends the administrators that it has made. */
     private static final String ADD_SPONSORS = """
             UPDATE directory.account
@@ -201,7 +199,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         if (!given.isAdministrator() || !account.isAdministrator() || isAppointedByOther(account)) {
             return false;
         }
-        if (!Sql.exists(connection, OTHER_ADMINISTRATOR, account.id())) {
+        if (!Link.hasOtherAdministrator(connection, account.name())) {
             return true;
         }
         Accounts.setAdministrator(connection, account.name(), false, actor);

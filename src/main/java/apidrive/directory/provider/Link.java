@@ -28,6 +28,8 @@ public record Link(ProviderKind kind, Person person, Optional<String> account, O
               FROM directory.provider_link AS link JOIN directory.provider USING (kind, issuer)
               LEFT JOIN directory.account USING (account)
             """;
+    private static final String OTHER_ADMINISTRATOR =
+            "SELECT FROM directory.account WHERE is_administrator AND NOT is_disabled AND name <> ? LIMIT 1";
     private static final String BY_SUBJECT = SELECT + "WHERE kind = ? AND subject = ?";
 
     /** The ids of groups of the drive, and the rights of an administrator. */
@@ -46,5 +48,15 @@ public record Link(ProviderKind kind, Person person, Optional<String> account, O
                 Optional.ofNullable(row.getString("account_name")), Optional.ofNullable(row.getString("linked_by")),
                 Instants.nullable(row, "signed_in_at"), row.getBoolean("is_paused"),
                 new Given(Set.copyOf(Sql.list(row, "memberships", UUID.class)), row.getBoolean("made_administrator")));
+    }
+
+    /** Whether these groups end the rights that the provider has given. The last administrator keeps them. */
+    boolean isDemotedBy(Connection connection, GroupRules rules, Set<String> groups) throws SQLException {
+        return given.isAdministrator() && !rules.appoints(groups) && account.isPresent()
+                && hasOtherAdministrator(connection, account.get());
+    }
+
+    static boolean hasOtherAdministrator(Connection connection, String account) throws SQLException {
+        return Sql.exists(connection, OTHER_ADMINISTRATOR, account);
     }
 }

@@ -72,7 +72,7 @@ public final class ProviderAccounts {
             throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow()
                     + "' can use this drive; ask an administrator");
         }
-        Account account = database.inTransaction(connection -> admit(connection,
+        Account account = inTransaction(isDemoted(provider, person), connection -> admit(connection,
                 lock(connection, provider, person, Optional.of(beganAt)), person, client))
                 .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already, or had one; ask "
                         + "an administrator to link it to " + provider.name() + ", then sign in again"));
@@ -125,22 +125,29 @@ public final class ProviderAccounts {
     }
 
     private void update(Provider provider, Person person, Optional<Instant> signInBeganAt) {
-        Database.Step update = connection -> {
+        boolean losesGroup = database
+                .autocommit(connection -> Link.find(connection, provider.kind(), person.subject()))
+                .filter(link -> link.account().isPresent() && !person.groups().containsAll(link.person().groups()))
+                .isPresent();
+        inTransaction(losesGroup || isDemoted(provider, person), connection -> {
             ProviderRow row = lock(connection, provider, person, signInBeganAt);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
                 Follower follower = Follower.of(connection, row, null);
                 follower.follow(follower.store(person));
             }
-        };
-        boolean losesGroup = database
-                .autocommit(connection -> Link.find(connection, provider.kind(), person.subject()))
-                .filter(link -> link.account().isPresent() && !person.groups().containsAll(link.person().groups()))
-                .isPresent();
-        if (losesGroup) {
-            PriorityTransaction.ofAdministrator(database).run(update);
-        } else {
-            database.run(update);
-        }
+            return null;
+        });
+    }
+
+    private boolean isDemoted(Provider provider, Person person) {
+        return database.autocommit(connection -> {
+            Optional<Link> link = Link.find(connection, provider.kind(), person.subject());
+            return link.isPresent() && link.get().isDemotedBy(connection, provider.groups(), person.groups());
+        });
+    }
+
+    private <T> T inTransaction(boolean hasPriority, Database.Work<T> work) {
+        return hasPriority ? PriorityTransaction.ofAdministrator(database).call(work) : database.inTransaction(work);
     }
 
     /** Locks the person's account and the provider. Throws FORBIDDEN for a sign-in that a reset has overtaken. */

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
@@ -58,14 +59,23 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
      */
     static ProviderRow lockActive(Connection connection, Provider asked, Person person) throws SQLException {
         Optional<Link> link = Link.find(connection, asked.kind(), person.subject());
-        Optional<String> account = link.flatMap(Link::account);
-        if (account.isPresent() && link.get().person().groups().equals(person.groups())) {
-            Accounts.lock(connection, account.get());
-        } else if (account.isPresent()) {
-            Accounts.lockForRevocation(connection, account.get());
+        if (link.flatMap(Link::account).isPresent()) {
+            lockAccount(connection, link.get(), asked.groups(), person.groups());
         }
         return Optional.of(lockActive(connection, asked.kind(), person.issuer()))
                 .filter(row -> row.server.equals(asked.server())).orElseThrow(ProviderRow::changed);
+    }
+
+    private static void lockAccount(Connection connection, Link link, GroupRules rules, Set<String> groups)
+            throws SQLException {
+        String name = link.account().orElseThrow();
+        if (link.isDemotedBy(connection, rules, groups)) {
+            Accounts.freezeAndLock(connection, name);
+        } else if (link.person().groups().equals(groups)) {
+            Accounts.lock(connection, name);
+        } else {
+            Accounts.lockForRevocation(connection, name);
+        }
     }
 
     private static RuntimeException changed() {

@@ -1,5 +1,6 @@
 package apidrive.directory.provider;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.SECOND_FACTOR;
@@ -114,6 +115,28 @@ class ProviderAccountsTest {
 
         assertThat(ada.isAdministrator()).isFalse();
         assertThat(groupsOf("ada")).containsExactly("chess", "design");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"demotion", "departure", "deletion"})
+    void an_account_is_frozen_while_its_loss_of_access_waits(String loss) throws SQLException {
+        String cookie = openSession(admit("1", "ada", "admins")).secret().text();
+        Runnable change = switch (loss) {
+            case "demotion" -> () -> admit("1", "ada");
+            case "departure" -> () -> new Leavers(runner, PROVIDER).disable("1");
+            default -> () -> accounts.delete("ada", root);
+        };
+
+        try (Connection intruder = database.runner().getConnection()) {
+            intruder.setAutoCommit(false);
+            Accounts.lock(intruder, "ada");
+            CompletableFuture<Void> waiting = CompletableFuture.runAsync(change, task -> new Thread(task).start());
+
+            await().untilAsserted(() ->
+                    assertThatThrownBy(() -> new Sessions(runner).authenticate(cookie)).matches(BUSY::matches));
+            intruder.rollback();
+            waiting.join();
+        }
     }
 
     @Test
