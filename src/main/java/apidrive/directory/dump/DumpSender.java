@@ -92,13 +92,21 @@ public final class DumpSender {
     }
 
     /**
-     * Updates the peers that lack something, with the bytes of at most one dump for each. Returns how many nodes now
-     * have {@code newest}.
+     * Updates the peers that lack something; the bytes of older dumps follow in later calls. Returns how many nodes
+     * now have {@code newest}.
      */
     int send(SignedDump newest) {
         Set<NodeId> peers = Set.copyOf(network.reachable());
-        Map<SignedDump, Boolean> own = local.list().dumps();
-        boolean isHere = own.getOrDefault(newest, false);
+        Set<NodeId> passedOver = new HashSet<>(full);
+        int copies;
+        do {
+            copies = sendTo(peers, newest);
+        } while (passedOver.addAll(full));  // others replace these at once, because the node may be about to stop
+        return copies;
+    }
+
+    private int sendTo(Set<NodeId> peers, SignedDump newest) {
+        boolean isHere = local.hasBytes(newest);
         Set<NodeId> replicas = isHere ? replicas(newest, peers) : substitutes;
         finished.entrySet().removeIf(peer -> !peers.contains(peer.getKey())
                 || !peer.getValue().equals(new Sent(newest, replicas.contains(peer.getKey()))));
@@ -106,6 +114,10 @@ public final class DumpSender {
         peers.stream().filter(peer -> !finished.containsKey(peer))
                 .forEach(peer -> network.url(peer).ifPresent(url -> urls.put(peer, url)));
         int copies = (isHere ? 1 : 0) + (int) replicas.stream().filter(finished::containsKey).count();
+        if (urls.isEmpty()) {
+            return copies;
+        }
+        Map<SignedDump, Boolean> own = local.list().dumps();
         Map<URI, DumpHolder.Memory> answers = PeerDumps.listAll(client, urls.values());
         LaterDumps.compare(directory, answers.values());
         for (NodeId peer : urls.keySet()) {

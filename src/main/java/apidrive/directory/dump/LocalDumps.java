@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
@@ -18,11 +19,14 @@ import apidrive.common.sql.ExternalDisk;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Digest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The dumps in this node's own database. Thread-safe. */
 public final class LocalDumps implements DumpHolder {
     /** The longest list; {@link DumpRetention} keeps far fewer dumps of one directory. */
     static final int MAX_DUMPS = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(LocalDumps.class);
     private static final int OLDER_DIVISOR = 8;  // older dumps take at most an eighth of the disk
     private static final int ROOM_DIVISOR = 2;  // the write-ahead log gets a copy of each part
     private static final String PARTS = "apidrive.directory_dump_part";
@@ -36,6 +40,7 @@ public final class LocalDumps implements DumpHolder {
             INSERT INTO apidrive.directory_dump (sha256, directory, epoch, dumped_at, size, signed)
             VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String DELETE = "DELETE FROM apidrive.directory_dump WHERE sha256 = ?";
+    private static final String HAS_BYTES = "SELECT FROM apidrive.directory_dump WHERE sha256 = ? AND is_complete";
     private static final String UNSTORED_SIZE =
             "SELECT size FROM apidrive.directory_dump WHERE sha256 = ? AND NOT is_complete";
     private static final String LOCK =
@@ -51,6 +56,7 @@ public final class LocalDumps implements DumpHolder {
 
     private final Database database;
     private final Disk disk;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** For readers and for the commands of an operator, which no disk limits. */
     public LocalDumps(Database database) {
@@ -68,14 +74,17 @@ public final class LocalDumps implements DumpHolder {
                 database.autocommit(connection -> dumps(connection, ALL, MAX_DUMPS)));
     }
 
+    boolean hasBytes(SignedDump dump) {
+        return database.first(HAS_BYTES, row -> true, dump.sha256().bytes()).isPresent();
+    }
+
     @Override
     public boolean announce(SignedDump dump) {
         return database.inTransaction(connection -> {
             Sql.run(connection, ADD, dump.sha256().bytes(), dump.directory(), dump.epoch(), dump.at(), dump.size(),
                     dump.encoded());
             Map<SignedDump, Boolean> dumps = dumps(connection, OF_DIRECTORY, dump.directory());
-            Set<SignedDump> kept = dumps.isEmpty() ? Set.of()
-                    : DumpRetention.kept(dumps, disk.totalBytes() / OLDER_DIVISOR);
+            Set<SignedDump> kept = dumps.isEmpty() ? Set.of() : selectKept(dumps);
             for (SignedDump old : dumps.keySet()) {
                 if (!kept.contains(old)) {
                     Sql.run(connection, DELETE, old.sha256().bytes());
@@ -83,6 +92,18 @@ public final class LocalDumps implements DumpHolder {
             }
             return kept.contains(dump);
         });
+    }
+
+    private Set<SignedDump> selectKept(Map<SignedDump, Boolean> dumps) {
+        long room = disk.totalBytes() / OLDER_DIVISOR;
+        Set<SignedDump> kept = DumpRetention.kept(dumps, room);
+        boolean allFit = DumpRetention.kept(dumps, Long.MAX_VALUE).stream().filter(dumps::get)
+                .allMatch(kept::contains);
+        if (!allFit && !hasWarned.getAndSet(true)) {
+            LOG.warn("This node keeps fewer old dumps of the directory than usual, because they would take over {} "
+                    + "bytes. A larger disk keeps more.", room);
+        }
+        return kept;
     }
 
     @Override

@@ -13,9 +13,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.DocumentedCommands;
 import apidrive.testing.TestClient;
@@ -78,6 +80,23 @@ class DirectoryRestoreIT {
         await().until(() -> others.stream().allMatch(peer -> peer.hasDump(third))
                 && old.database.number("SELECT copies FROM directory.dump_status") == 2);
         assertThat(old.hasDump(third)).isFalse();
+    }
+
+    @Test
+    void the_dump_before_a_stop_passes_over_full_servers() {
+        Machine old = new Machine(folder, machines).start();
+        List<Machine> peers = Stream.generate(() -> old.joiner().start()).limit(4).toList();
+        old.put("one");
+        String first = old.dump(1);
+        await().until(() -> old.database.number("SELECT copies FROM directory.dump_status") >= 3);
+        Machine spare = peers.stream().min(Comparator.comparing(peer -> peer.hasDump(first))).orElseThrow();
+        peers.stream().filter(peer -> peer != spare).forEach(Machine::refuseDumps);
+
+        old.put("last");
+        old.stop();
+
+        assertThat(spare.hasDump(old.database.texts(
+                "SELECT encode(sha256, 'hex') FROM apidrive.directory_dump ORDER BY dumped_at DESC").get(0))).isTrue();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package apidrive.directory.dump;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -65,6 +66,21 @@ class DumpJobTest {
 
         assertThat(now.get()).isBefore(NOON.plus(Duration.ofHours(1)));
         assertThat(DumpStatus.read(directory).changedAt()).isEmpty();
+    }
+
+    @Test
+    void a_lack_of_room_stays_visible_until_the_next_attempt() {
+        database.execute("""
+                CREATE FUNCTION apidrive.refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER refuse BEFORE INSERT ON apidrive.directory_dump_part
+                    EXECUTE FUNCTION apidrive.refuse()""");
+        assertThatThrownBy(() -> job.step(NOON)).matches(NO_FREE_SLOT::matches);
+        database.execute("DROP FUNCTION apidrive.refuse CASCADE");
+
+        assertThatThrownBy(() -> job.step(NOON)).matches(NO_FREE_SLOT::matches);
+
+        job.step(NOON.plus(Duration.ofHours(1)));
+        assertThat(local.list().dumps()).containsValue(true);
     }
 
     @Test
