@@ -2,15 +2,17 @@ package apidrive.cluster.transport;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.function.LongSupplier;
 
 import apidrive.common.wire.BulkFilter;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.MessageConstraintException;
+import org.apache.hc.core5.http.io.entity.AbstractHttpEntity;
 import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
 
 /**
- * A chunked body whose {@link #getContent} fails if the connection has received much more than its data. Chunk
+ * A chunked body that fails if the connection has received much more than its data. Chunk
  * extensions (RFC 9112 §7.1.1) could otherwise multiply each limit on a body by 16,000. For one thread.
  */
 final class BoundedChunks extends HttpEntityWrapper {
@@ -25,6 +27,11 @@ final class BoundedChunks extends HttpEntityWrapper {
         super(body);
         this.received = received;
         this.maxReceived = received.getAsLong() + FREE_BYTES;
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+        AbstractHttpEntity.writeTo(this, out);
     }
 
     @Override
