@@ -1,7 +1,5 @@
 package apidrive.directory;
 
-import static apidrive.common.problem.Problem.NO_FREE_SLOT;
-
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,8 +64,7 @@ public final class DiskLimit {
     /** Throws NO_FREE_SLOT unless one copy, or one move to another space, may write so many bytes of rows now. */
     void requireRoomForBulk(long bytes) {
         if (bytes > MIN_BULK_BYTES && bytes > (room() - ROOM_FOR_JOBS) / DISK_BYTES_PER_BYTE) {
-            throw NO_FREE_SLOT.because("the disk of the server has too little room to copy or move so many files at "
-                    + "once; choose fewer, or ask the administrator for more space");
+            throw Disk.refusal("has too little room to copy or move so many files at once");
         }
     }
 
@@ -112,8 +109,7 @@ public final class DiskLimit {
 
     private static void requireNotExhausted(long left, Caller caller) {
         if (left == Disk.EXHAUSTED && (!caller.isAdministrator() || caller.equals(Caller.LIFECYCLE))) {
-            throw NO_FREE_SLOT.because("the disk of the server is so full that it accepts no changes; ask the "
-                    + "administrator for more space");
+            throw Disk.refusal("is so full that it accepts no changes");
         }
     }
 
@@ -126,7 +122,6 @@ public final class DiskLimit {
     }
 
     private static RuntimeException full() {
-        return NO_FREE_SLOT.because("the disk of the server is full, so it accepts only a few small changes; ask the "
-                + "administrator for more space");
+        return Disk.refusal("is full, so it accepts only a few small changes");
     }
 }

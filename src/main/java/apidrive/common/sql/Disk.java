@@ -1,7 +1,10 @@
 package apidrive.common.sql;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+
 import java.util.Optional;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.text.LowerCase;
 
 /** The disk on which PostgreSQL stores the database of a node. Thread-safe. */
@@ -20,6 +23,11 @@ public interface Disk {
         public String text() {
             return LowerCase.of(name());
         }
+    }
+
+    /** Returns NO_FREE_SLOT with advice. {@code state} follows "the disk of the server", such as "is full". */
+    static ProblemException refusal(String state) {
+        return NO_FREE_SLOT.because("the disk of the server " + state + "; ask the administrator for more space");
     }
 
     State state();

@@ -1,7 +1,5 @@
 package apidrive.directory.log;
 
-import static apidrive.common.problem.Problem.NO_FREE_SLOT;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,6 +11,7 @@ import java.util.stream.Stream;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
@@ -166,7 +165,7 @@ public final class Fold {
 
     private static boolean run(Connection connection, int space, int batch) throws SQLException {
         if (Sql.first(connection, EXCEEDS_DISK, row -> row.getBoolean(1), space, batch).orElseThrow()) {
-            throw NO_FREE_SLOT.because("the disk of the server has no room to index the last changes of this space");
+            throw Disk.refusal("has no room to index the last changes of this space");
         }
         // The log first: the entries that these rows have changed are then among those that the next statement finds.
         List<Row> waiting = Sql.rows(connection, WAITING, row -> new Row(row.getLong(1), row.getLong(2),

@@ -1,7 +1,6 @@
 package apidrive.object.owner;
 
 import static apidrive.common.problem.Problem.BUSY;
-import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
@@ -155,7 +154,7 @@ public final class DeletedDataJob implements Job {
      */
     void requireAllowed(Owner payer) {
         if (isDiskExhausted) {
-            throw NO_FREE_SLOT.because("the disk of the server is full; ask the administrator for more space");
+            throw Disk.refusal("is full");
         }
         if (waiting.contains(payer.id())) {
             Optional<QueueState> request = Client.current().map(Client::queueState);

@@ -1,6 +1,5 @@
 package apidrive.object.resumable;
 
-import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.common.problem.Problem.OFFSET_MISMATCH;
 import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
 import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
@@ -22,6 +21,7 @@ import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
@@ -122,7 +122,7 @@ final class UploadTable {
     /** The last bytes of an upload are in its row, so the limits on chunks do not cover them. */
     private static void requireRoom(Connection connection) throws SQLException {
         if (Sql.exists(connection, IS_DISK_FULL)) {
-            throw NO_FREE_SLOT.because("the disk of the server is full; ask the administrator for more space");
+            throw Disk.refusal("is full");
         }
     }
 
