@@ -53,11 +53,10 @@ final class PieceModule implements AutoCloseable {
     private final List<Job> jobs = new ArrayList<>();
 
     PieceModule(NodeContext context, StorageModules storage, StoreModule stores, AccessModule access) {
-        NodeConfig.Directory directory = context.config().directory();
         InstantSource clock = context.clock();
         ClusterView network = storage.network().view();
         StoreConnector connector = stores::open;
-        PieceTables tables = PieceTables.of(context.directoryDatabase(), directory.restoreWindow());
+        PieceTables tables = PieceTables.of(context.directoryDatabase(), context.config());
         StripeReader stripes = new StripeReader(tables.pieces(), connector, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), connector, transfers);
         this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes,
@@ -132,7 +131,7 @@ final class PieceModule implements AutoCloseable {
         InstantSource clock = context.clock();
         ClusterView network = storage.network().view();
         JobLock lock = context.jobLock();
-        PieceTables tables = PieceTables.of(lock.database(), directory.restoreWindow());
+        PieceTables tables = PieceTables.of(lock.database(), context.config());
         StripeReader stripes = new StripeReader(tables.pieces(), stores::open, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), stores::open, transfers);
         List<Job> locked = new ArrayList<>(List.of(new ServerListJob(tables, stores::servers, network::isReachable)));

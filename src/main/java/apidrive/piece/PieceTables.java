@@ -2,6 +2,7 @@ package apidrive.piece;
 
 import java.time.Duration;
 
+import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
 import apidrive.directory.store.ChunkReleases;
 import apidrive.directory.store.PieceDeletions;
@@ -13,10 +14,14 @@ import apidrive.directory.store.StoreStates;
 /** The tables of the directory that the jobs for pieces use. */
 public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSets sets, Pieces pieces,
         PieceDeletions deletions, ChunkReleases releases) {
+    public static PieceTables of(Database directory, NodeConfig config) {
+        return of(directory, config.directory().restoreWindow(), !config.network().isOpen());
+    }
+
     /** Pieces that are no longer needed stay for {@code restoreWindow}. */
-    public static PieceTables of(Database directory, Duration restoreWindow) {
+    static PieceTables of(Database directory, Duration restoreWindow, boolean hasDumps) {
         return new PieceTables(new StoreStates(directory), new StoragePolicies(directory),
                 new PieceSets(directory, restoreWindow), new Pieces(directory, restoreWindow),
-                new PieceDeletions(directory), new ChunkReleases(directory, restoreWindow));
+                new PieceDeletions(directory), new ChunkReleases(directory, restoreWindow, hasDumps));
     }
 }

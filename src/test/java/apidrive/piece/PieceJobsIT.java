@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -26,6 +27,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.FileVersion;
+import apidrive.directory.store.ChunkReleases;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.PieceDeletions;
 import apidrive.directory.store.StoragePolicy;
@@ -292,6 +294,15 @@ class PieceJobsIT {
         space.pass(Duration.ofDays(90));
 
         assertThat(space.isReleased(file)).isFalse();
+    }
+
+    @Test
+    void an_open_network_waits_for_no_dump() {
+        written(2, TWO_COPIES, SMALL);
+        space.database.execute("INSERT INTO directory.dump_status (changed_at) VALUES (now() - interval '2 hours')");
+        ChunkReleases releases = new ChunkReleases(new Database(space.database.runner()), Duration.ZERO, false);
+
+        assertThat(releases.releaseDue(Instant.parse("2100-01-01T00:00:00Z"), false, 10)).isOne();
     }
 
     @Test

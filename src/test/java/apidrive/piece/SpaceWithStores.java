@@ -78,7 +78,7 @@ final class SpaceWithStores implements AutoCloseable {
     private final Directory directory =
             new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
     private final Stores registry = new Stores(runner, new MasterKey(new byte[32]), () -> DrivePolicy.OPEN);
-    private final PieceTables tables = PieceTables.of(runner, RESTORE_WINDOW);
+    private final PieceTables tables = PieceTables.of(runner, RESTORE_WINDOW, true);
     private final Map<ChunkId, Chunk> chunks = new HashMap<>();
     private final ObjectReader objects = new ObjectReader(ids -> ids.stream().collect(Collectors.toMap(id -> id,
             id -> GetResult.found(new StoredChunk(chunks.get(id), 1, Instant.EPOCH, true)))), null, 4, Runnable::run);

@@ -88,7 +88,7 @@ public final class Export {
             Database directory = directory(node, cleanups);
             SpaceTree tree = tree(directory);
             NodeDatabases stored = new NodeDatabases(nodes, tree.directory());
-            PieceTables tables = PieceTables.of(directory, config.directory().restoreWindow());
+            PieceTables tables = PieceTables.of(directory, config);
             PieceReader pieces = new PieceReader(tables.sets(), tables.pieces(),
                     new StripeReader(tables.pieces(), stored, InstantSource.system()), root -> false, threads);
             return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads),

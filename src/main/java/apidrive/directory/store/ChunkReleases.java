@@ -30,7 +30,7 @@ public final class ChunkReleases {
                             GROUP BY stripe HAVING count(*) > parity_pieces)
               FROM directory.piece_set AS moved WHERE state = 'active' AND release_at <= ?
                AND NOT EXISTS (SELECT FROM directory.dump_status
-                                WHERE changed_at < now() - interval '110 minutes'
+                                WHERE ? AND changed_at < now() - interval '110 minutes'
                                   AND release_at - ? * interval '1 second' > COALESCE(dumped_at, '-infinity'))
              ORDER BY release_at LIMIT ? FOR NO KEY UPDATE SKIP LOCKED""";
     private static final String SET_RELEASE =
@@ -43,10 +43,13 @@ public final class ChunkReleases {
 
     private final Database database;
     private final Duration restoreWindow;
+    private final boolean hasDumps;
 
-    public ChunkReleases(Database database, Duration restoreWindow) {
+    /** {@code hasDumps} is false in an open network, whose status of dumps is from when it was closed. */
+    public ChunkReleases(Database database, Duration restoreWindow, boolean hasDumps) {
         this.database = database;
         this.restoreWindow = restoreWindow;
+        this.hasDumps = hasDumps;
     }
 
     /** The shortest time for which bytes stay in their old place after a move, even if their room is needed. */
@@ -65,7 +68,7 @@ public final class ChunkReleases {
         return database.inTransactionByIndex(connection -> {
             List<Due> sets = Sql.rows(connection, DUE, row -> new Due(row.getInt(1), row.getObject(2, UUID.class),
                     row.getObject(3, UUID.class), row.getBoolean(4), row.getBoolean(5)), dueBy,
-                    restoreWindow.toSeconds(), limit);
+                    hasDumps, restoreWindow.toSeconds(), limit);
             for (Due due : sets) {
                 if (due.isLost()) {
                     Sql.run(connection, RETIRE, now.plus(restoreWindow), due.space(), due.set());
