@@ -35,7 +35,7 @@ final class DeflateBuffers {
 
     /** Passes the first {@code length} bytes to the deflater, and returns all output that it has so far. */
     static List<byte[]> deflate(Deflater deflater, byte[] plain, int length) {
-        FairQueue.Ticket turn = TURNS.enter(Client.current().map(Client::address).orElse(""));
+        FairQueue.Ticket turn = TURNS.enter(Client.currentAddress());
         turn.admitted().join();  // soon, because the other callers only compute
         DeflateBuffers buffers = FREE.remove();
         try {

@@ -22,9 +22,14 @@ public interface Client {
         return Optional.ofNullable(CURRENT.get());
     }
 
+    /** Returns the {@link #address} of this thread's client; empty text for jobs and peers. */
+    static String currentAddress() {
+        return current().map(Client::address).orElse("");
+    }
+
     /** Returns {@code work} for a thread of a pool, where it counts against the client of this thread. */
     static <T> Supplier<T> forCurrent(Supplier<T> work) {
-        Client client = CURRENT.get();
+        Optional<Client> client = current();
         return () -> callAs(client, work);
     }
 
@@ -33,12 +38,13 @@ public interface Client {
      * client could otherwise hold for minutes by using up its own share of the connections.
      */
     static <T> T callOutsideShares(Supplier<T> work) {
-        return callAs(null, work);
+        return callAs(Optional.empty(), work);
     }
 
-    private static <T> T callAs(Client client, Supplier<T> work) {
+    /** Runs work that counts against this client, on any thread. */
+    static <T> T callAs(Optional<Client> client, Supplier<T> work) {
         Client before = CURRENT.get();
-        CURRENT.set(client);
+        CURRENT.set(client.orElse(null));
         try {
             return work.get();
         } finally {

@@ -143,7 +143,12 @@ public final class FairQueue {
 
     /** Asks for a place. All tickets of a group together have the share of one client. The caller must release it. */
     public Ticket enterInGroup(String group) {
-        return enter(new Ticket(Optional.empty(), true), group, "");
+        return enterInGroup(group, "");
+    }
+
+    /** Asks for a place. A group has the share of an address, and each of its members that of a credential. */
+    public Ticket enterInGroup(String group, String member) {
+        return enter(new Ticket(Optional.empty(), true), group, member);
     }
 
     /**

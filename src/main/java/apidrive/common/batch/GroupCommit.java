@@ -140,7 +140,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
 
     private CompletableFuture<R> add(W write) {
         QueuedWrite<W, R> waiting = new QueuedWrite<>(write, clock.getAsLong(), new CompletableFuture<>());
-        if (stopping || !queue.offer(Client.current().map(Client::address).orElse(""), waiting)) {
+        if (stopping || !queue.offer(Client.currentAddress(), waiting)) {
             throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
         }
         return waiting.result();

@@ -3,10 +3,8 @@ package apidrive.common.batch;
 import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +21,7 @@ import apidrive.common.job.Futures;
 /**
  * Runs concurrent reads in shared statements, like {@link GroupCommit} for writes. If a permit is free, a read runs at
  * once on the caller's thread. The others wait; when a permit is released, the first of them reads for itself and for
- * those behind it. Queue length and waiting time are limited. Thread-safe.
+ * those behind it. Addresses take turns. Queue length and waiting time are limited. Thread-safe.
  *
  * @param <K> the key, such as the id of a chunk
  * @param <V> the value
@@ -41,19 +39,18 @@ public final class ReadBatcher<K, V> {
 
     private final Function<Set<K>, Map<K, V>> statement;
     private final int maxKeys;
-    private final int capacity;
-    private final Deque<QueuedRead<K, V>> queue = new ArrayDeque<>();
+    private final RoundRobinQueue<QueuedRead<K, V>> queue;
     private int freePermits;
 
     /**
-     * Runs at most {@code readers} statements at a time; at most {@code capacity} reads wait. {@code statement} reads
-     * at most {@code maxKeys} keys, unless one caller requests more.
+     * Runs at most {@code readers} statements at a time; the queue is full with {@code capacity} reads.
+     * {@code statement} reads at most {@code maxKeys} keys, unless one caller requests more.
      */
     public ReadBatcher(Function<Set<K>, Map<K, V>> statement, int maxKeys, int readers, int capacity) {
         this.statement = statement;
         this.maxKeys = maxKeys;
         this.freePermits = readers;
-        this.capacity = capacity;
+        this.queue = new RoundRobinQueue<>(capacity);
     }
 
     /**
@@ -78,10 +75,9 @@ public final class ReadBatcher<K, V> {
             freePermits--;
             return true;
         }
-        if (queue.size() >= capacity) {
+        if (!queue.offer(Client.currentAddress(), request)) {
             throw busy(null);
         }
-        queue.add(request);
         return false;
     }
 
@@ -102,7 +98,7 @@ public final class ReadBatcher<K, V> {
     }
 
     private synchronized boolean dequeue(QueuedRead<K, V> request) {
-        return queue.remove(request);
+        return queue.remove(Client.currentAddress(), request);
     }
 
     private Map<K, V> read(QueuedRead<K, V> request) {
@@ -122,8 +118,8 @@ public final class ReadBatcher<K, V> {
     /** Adds waiting reads to the group, in their order, as long as there is room for their keys. Returns all keys. */
     private synchronized Set<K> gather(List<QueuedRead<K, V>> group) {
         Set<K> ids = new LinkedHashSet<>(group.get(0).ids());
-        while (!queue.isEmpty() && ids.size() + queue.peek().ids().size() <= maxKeys) {
-            QueuedRead<K, V> next = queue.remove();
+        while (!queue.isEmpty() && ids.size() + queue.next().ids().size() <= maxKeys) {
+            QueuedRead<K, V> next = queue.poll();
             ids.addAll(next.ids());
             group.add(next);
         }

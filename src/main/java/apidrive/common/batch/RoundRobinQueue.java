@@ -9,17 +9,17 @@ import java.util.Map;
  * A bounded queue in which the addresses of clients take turns. When it is full, a reserve of another quarter of its
  * capacity still takes elements from addresses that have few. Not thread-safe.
  */
-final class RoundRobinQueue<T> {
+public final class RoundRobinQueue<T> {
     private final int capacity;
     private final Map<String, Deque<T>> byAddress = new LinkedHashMap<>();
     private int size;
 
-    RoundRobinQueue(int capacity) {
+    public RoundRobinQueue(int capacity) {
         this.capacity = capacity;
     }
 
     /** Adds an element; returns false if there is no room for this address. */
-    boolean offer(String address, T element) {
+    public boolean offer(String address, T element) {
         int own = byAddress.containsKey(address) ? byAddress.get(address).size() : 0;
         if (size >= capacity && size + own >= capacity + capacity / 4) {
             return false;
@@ -30,7 +30,7 @@ final class RoundRobinQueue<T> {
     }
 
     /** Removes the oldest element of the next address; returns null if the queue is empty. */
-    T poll() {
+    public T poll() {
         if (isEmpty()) {
             return null;
         }
@@ -44,11 +44,29 @@ final class RoundRobinQueue<T> {
         return element;
     }
 
-    int size() {
+    /** Returns the element that {@link #poll} would remove from a queue that is not empty. */
+    T next() {
+        return byAddress.values().iterator().next().element();
+    }
+
+    /** Removes an element; returns false if the queue no longer has it. */
+    boolean remove(String address, T element) {
+        Deque<T> own = byAddress.get(address);
+        if (own == null || !own.remove(element)) {
+            return false;
+        }
+        if (own.isEmpty()) {
+            byAddress.remove(address);
+        }
+        size--;
+        return true;
+    }
+
+    public int size() {
         return size;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return size == 0;
     }
 }

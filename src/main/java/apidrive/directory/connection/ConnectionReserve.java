@@ -41,7 +41,7 @@ final class ConnectionReserve {
         /** Runs the work once. Tells it how long it may wait for each lock; empty if it has the permit. */
         <T> T attempt(Function<Optional<Duration>, T> work) {
             if (ticket == null) {
-                ticket = permits.enter(Client.current().map(Client::address).orElse(""));
+                ticket = permits.enter(Client.currentAddress());
             }
             isMissing = !ticket.admitted().isDone();
             Supplier<T> once = () -> work.apply(isMissing ? Optional.of(LOCK_TIMEOUT) : Optional.empty());

@@ -3,9 +3,7 @@ package apidrive.cluster.replication.write;
 import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,18 +14,20 @@ import java.util.concurrent.Executor;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.common.batch.RoundRobinQueue;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.NodeId;
 
 /**
  * Sends new chunks to other nodes. Chunks that arrive while a call to their node is running share the next call.
  * Chunks that no client is waiting for are held back briefly to form a batch. Each node's queue is bounded, so that a
- * slow node does not delay the others.
+ * slow node does not delay the others. The addresses of clients take turns in it, because a client that asks for one
+ * acknowledgement can send faster than its copies leave.
  */
 final class PeerBatcher {
     private static final int MAX_IN_FLIGHT = 2;  // calls to one node: one is sent while the other is being committed
     private static final int MIN_BATCH = 4;  // the overhead of a call and its transaction equals several chunks
-    private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB
+    private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB, and 16 MiB in reserve
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private record QueuedCopy(Replica replica, CompletableFuture<Optional<Problem>> result) {
@@ -48,10 +48,10 @@ final class PeerBatcher {
     /**
      * Sends a chunk. The result is empty once the copy is durable, or holds the reason if the node refused it; the
      * future fails if the call fails. Unless {@code isAwaited}, the chunk may wait for
-     * {@link ReplicatedWriter#LINGER}.
+     * {@link ReplicatedWriter#LINGER}. {@code client} is the address of its sender.
      */
-    CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, boolean isAwaited) {
-        return queues.computeIfAbsent(node, PeerQueue::new).send(replica, isAwaited);
+    CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, String client, boolean isAwaited) {
+        return queues.computeIfAbsent(node, PeerQueue::new).send(replica, client, isAwaited);
     }
 
     /** Sends the chunks queued for {@code node} without further delay, because a client is now waiting for them. */
@@ -66,7 +66,7 @@ final class PeerBatcher {
 
     private final class PeerQueue {
         private final NodeId node;
-        private final Deque<QueuedCopy> queue = new ArrayDeque<>();
+        private final RoundRobinQueue<QueuedCopy> queue = new RoundRobinQueue<>(MAX_WAITING);
         private int inFlight;
         private boolean isAwaited;  // whether a client waits for a chunk in the queue
         private boolean isTimerSet;
@@ -75,15 +75,14 @@ final class PeerBatcher {
             this.node = node;
         }
 
-        private CompletableFuture<Optional<Problem>> send(Replica replica, boolean awaited) {
+        private CompletableFuture<Optional<Problem>> send(Replica replica, String client, boolean awaited) {
             QueuedCopy copy = new QueuedCopy(replica, new CompletableFuture<>());
             boolean needsTimer;
             synchronized (this) {
-                if (queue.size() >= MAX_WAITING) {
+                if (!queue.offer(client, copy)) {
                     return CompletableFuture.failedFuture(
                             BUSY.because("too many chunks wait for server " + node, RETRY));
                 }
-                queue.add(copy);
                 isAwaited |= awaited;
                 needsTimer = !isAwaited && !isTimerSet;
                 isTimerSet |= needsTimer;
@@ -159,7 +158,7 @@ final class PeerBatcher {
             List<QueuedCopy> batch = new ArrayList<>();
             if (isAwaited || queue.size() >= MIN_BATCH) {
                 while (!queue.isEmpty() && batch.size() < ReplicaStore.MAX_CHUNKS) {
-                    batch.add(queue.remove());
+                    batch.add(queue.poll());
                 }
             }
             isAwaited &= !queue.isEmpty();

@@ -23,6 +23,7 @@ import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.common.batch.Client;
 import apidrive.common.job.Job;
 import apidrive.common.owner.Owner;
 import apidrive.common.placement.Placement;
@@ -46,8 +47,14 @@ public final class ReplicatedWriter {
     /** How long the replicas have to answer before fallback nodes get the chunk, too. */
     public static final Duration HEDGE_DELAY = Duration.ofSeconds(2);
 
-    /** The state of one write. {@code deferred} are the targets outside of the quorum, whose copies may wait. */
-    private record Write(PendingWrite request, List<NodeId> deferred, WriteQuorum quorum, WriteHints hints) {
+    /**
+     * The state of one write.
+     *
+     * @param client   the address of its sender
+     * @param deferred the targets outside of the quorum, whose copies may wait
+     */
+    private record Write(PendingWrite request, String client, List<NodeId> deferred, WriteQuorum quorum,
+            WriteHints hints) {
     }
 
     private final ClusterView network;
@@ -142,7 +149,7 @@ public final class ReplicatedWriter {
         }
         List<NodeId> preferred = selfFirst(targets);
         NodeId hintNode = preferred.isEmpty() ? self : preferred.get(0);
-        Write write = new Write(request, preferred.stream().skip(required).toList(),
+        Write write = new Write(request, Client.currentAddress(), preferred.stream().skip(required).toList(),
                 new WriteQuorum(required, targets, fallbacks),
                 new WriteHints(request.chunk().id(), replicas, hintNode, hintAcks));
         targets.forEach(node -> sendCopy(write, node));
@@ -152,7 +159,7 @@ public final class ReplicatedWriter {
     }
 
     private void sendCopy(Write write, NodeId node) {
-        send(write.request(), node, write.hints().hintsFor(node), !write.deferred().contains(node))
+        send(write, node, write.hints().hintsFor(node), !write.deferred().contains(node))
                 .whenComplete((refusal, failure) -> onAnswer(write, node, refusal, failure));
     }
 
@@ -186,7 +193,7 @@ public final class ReplicatedWriter {
         if (missing.isEmpty()) {
             return;
         }
-        send(write.request(), node, missing, true).whenComplete((refusal, failure) -> {
+        send(write, node, missing, true).whenComplete((refusal, failure) -> {
             if (failure != null || refusal.isPresent()) {
                 write.hints().onFailed(node).ifPresent(successor -> sendHints(write, successor));
             }
@@ -209,15 +216,16 @@ public final class ReplicatedWriter {
     }
 
     /** Sends a chunk and hints to this node or a peer. Completes like {@link PeerBatcher#send}. */
-    private CompletableFuture<Optional<Problem>> send(PendingWrite request, NodeId node, List<NodeId> hints,
+    private CompletableFuture<Optional<Problem>> send(Write write, NodeId node, List<NodeId> hints,
             boolean isAwaited) {
+        PendingWrite request = write.request();
         Duration leaseTime = request.pin().isPresent() ? Duration.ZERO : lease.lifetime();  // a pin needs no lease
         Replica replica = Replica.ofFresh(request, leaseTime, hints);
         try {
             if (node.equals(network.self())) {
                 return local.store(replica.toPut(lease, clock.instant())).thenApply(PutResult::refusal);
             }
-            return batcher.send(node, replica.within(network), isAwaited);
+            return batcher.send(node, replica.within(network), write.client(), isAwaited);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

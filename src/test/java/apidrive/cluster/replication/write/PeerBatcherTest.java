@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class PeerBatcherTest {
     private static final NodeId NEAR = new NodeId(new UUID(1, 1));
     private static final NodeId FAR = new NodeId(new UUID(2, 2));
+    private static final String CLIENT = "127.0.0.1";
     private static final int MAX_IN_FLIGHT = 2;
     private static final int WAITING = 1_024;
 
@@ -36,8 +37,8 @@ class PeerBatcherTest {
 
     @Test
     void sends_an_urgent_chunk_at_once_and_returns_the_result() {
-        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), true);
-        CompletableFuture<Optional<Problem>> refused = batcher.send(FAR, replica(1), true);
+        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), CLIENT, true);
+        CompletableFuture<Optional<Problem>> refused = batcher.send(FAR, replica(1), CLIENT, true);
         runCalls();
 
         assertThat(result).isCompletedWithValue(Optional.empty());
@@ -48,7 +49,7 @@ class PeerBatcherTest {
     void batches_chunks_while_two_calls_are_in_flight() {
         List<CompletableFuture<Optional<Problem>>> results = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            results.add(batcher.send(NEAR, replica(i), true));
+            results.add(batcher.send(NEAR, replica(i), CLIENT, true));
         }
         assertThat(workers).as("one travels while the other is committed").hasSize(MAX_IN_FLIGHT);
         assertThat(batcher.waiting()).isEqualTo(200);
@@ -61,13 +62,13 @@ class PeerBatcherTest {
 
     @Test
     void sends_background_copies_along_with_urgent_ones() {
-        CompletableFuture<Optional<Problem>> background = batcher.send(NEAR, replica(0), false);
-        batcher.send(FAR, replica(0), true);
+        CompletableFuture<Optional<Problem>> background = batcher.send(NEAR, replica(0), CLIENT, false);
+        batcher.send(FAR, replica(0), CLIENT, true);
         runCalls();
         assertThat(background).isNotDone();
         assertThat(batcher.waiting()).isEqualTo(1);
 
-        batcher.send(NEAR, replica(2), true);
+        batcher.send(NEAR, replica(2), CLIENT, true);
         runCalls();
         assertThat(background).isCompletedWithValue(Optional.empty());
         assertThat(batchSizes).containsExactly(1, 2);
@@ -75,22 +76,22 @@ class PeerBatcherTest {
 
     @Test
     void sends_background_copies_alone_after_a_delay() {
-        CompletableFuture<Optional<Problem>> first = batcher.send(NEAR, replica(0), false);
-        batcher.send(NEAR, replica(2), false);
+        CompletableFuture<Optional<Problem>> first = batcher.send(NEAR, replica(0), CLIENT, false);
+        batcher.send(NEAR, replica(2), CLIENT, false);
         assertThat(timers).as("one for both").hasSize(1);
         timers.remove().run();
         runCalls();
         assertThat(first).isCompletedWithValue(Optional.empty());
         assertThat(batchSizes).containsExactly(2);
 
-        batcher.send(NEAR, replica(4), false);
+        batcher.send(NEAR, replica(4), CLIENT, false);
         assertThat(timers).as("one for those that come after").hasSize(1);
     }
 
     @Test
     void sends_background_copies_once_four_are_waiting() {
         for (int i = 0; i < 4; i++) {
-            batcher.send(NEAR, replica(i), false);
+            batcher.send(NEAR, replica(i), CLIENT, false);
         }
         runCalls();
 
@@ -99,9 +100,9 @@ class PeerBatcherTest {
 
     @Test
     void a_finished_call_does_not_flush_background_copies() {
-        batcher.send(NEAR, replica(0), true);
+        batcher.send(NEAR, replica(0), CLIENT, true);
         Runnable call = workers.remove();
-        whileCalled = () -> batcher.send(NEAR, replica(2), false);
+        whileCalled = () -> batcher.send(NEAR, replica(2), CLIENT, false);
         call.run();
         runCalls();
         assertThat(batchSizes).containsExactly(1);
@@ -113,7 +114,7 @@ class PeerBatcherTest {
 
     @Test
     void sends_a_background_copy_once_it_becomes_urgent() {
-        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), false);
+        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), CLIENT, false);
         batcher.flush(FAR);
         runCalls();
         assertThat(result).isNotDone();
@@ -126,22 +127,35 @@ class PeerBatcherTest {
     @Test
     void a_full_queue_for_one_peer_does_not_affect_others() {
         for (int i = 0; i < WAITING; i++) {
-            assertThat(batcher.send(NEAR, replica(i), true)).isNotDone();
+            assertThat(batcher.send(NEAR, replica(i), CLIENT, true)).isNotDone();
         }
 
-        assertThat(batcher.send(NEAR, replica(0), true)).isCompletedExceptionally();
-        assertThat(batcher.send(FAR, replica(0), true)).isNotDone();
+        assertThat(batcher.send(NEAR, replica(0), CLIENT, true)).isCompletedExceptionally();
+        assertThat(batcher.send(FAR, replica(0), CLIENT, true)).isNotDone();
+    }
+
+    @Test
+    void another_client_enters_a_full_queue_and_shares_the_next_call() {
+        for (int i = 0; i < 2 * WAITING; i++) {
+            batcher.send(NEAR, replica(i), CLIENT, false);
+        }
+
+        CompletableFuture<Integer> calls =
+                batcher.send(NEAR, replica(0), "127.0.0.2", true).thenApply(stored -> batchSizes.size());
+        runCalls();
+
+        assertThat(calls).isCompletedWithValue(1);
     }
 
     @Test
     void a_failed_call_fails_only_its_own_batch() {
         isBroken = true;
-        CompletableFuture<Optional<Problem>> lost = batcher.send(NEAR, replica(0), true);
+        CompletableFuture<Optional<Problem>> lost = batcher.send(NEAR, replica(0), CLIENT, true);
         runCalls();
         assertThat(lost).isCompletedExceptionally();
 
         isBroken = false;
-        CompletableFuture<Optional<Problem>> next = batcher.send(NEAR, replica(2), true);
+        CompletableFuture<Optional<Problem>> next = batcher.send(NEAR, replica(2), CLIENT, true);
         runCalls();
         assertThat(next).isCompletedWithValue(Optional.empty());
     }
