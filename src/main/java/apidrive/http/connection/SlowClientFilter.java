@@ -82,7 +82,15 @@ public final class SlowClientFilter implements Filter {
             return;
         }
         HttpServletRequest request = (HttpServletRequest) received;
-        new Exchange(shared, rows.apply(request), request, (HttpServletResponse) response, chain).start();
+        HttpServletResponse answer = (HttpServletResponse) response;
+        try {
+            new Exchange(shared, rows.apply(request), request, answer, chain).start();
+        } catch (IllegalArgumentException e) {
+            if (request.isAsyncStarted() || !request.getRequestURI().startsWith("//")) {
+                throw e;
+            }
+            answer.sendError(HttpServletResponse.SC_BAD_REQUEST);  // Jetty's startAsync reads //a:b as host and port
+        }
     }
 
     /** Ends the requests that outlasted the container's graceful shutdown, and all threads. */

@@ -59,6 +59,12 @@ class FirstFiltersTest {
         assertThat(get(path, "localhost")).startsWith("HTTP/1.1 400 ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"//a:b", "//a@b:c/d", "//[x"})
+    void a_path_that_looks_like_a_bad_host_is_no_server_error(String path) throws IOException {
+        assertThat(get(path, "localhost")).startsWith("HTTP/1.1 4");
+    }
+
     @Test
     void only_square_brackets_need_no_percent_encoding() throws IOException {
         ada.write(FILES + "public/a%5B1%5D", "brackets");
