@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import apidrive.common.owner.Owner;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Disk;
 import apidrive.directory.right.Caller;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -108,8 +109,8 @@ public final class DiskLimit {
     }
 
     private static void requireNotExhausted(long left, Caller caller) {
-        if (left == Disk.EXHAUSTED && (!caller.isAdministrator() || caller.equals(Caller.LIFECYCLE))) {
-            throw Disk.refusal("is so full that it accepts no changes");
+        if (!caller.isAdministrator() || caller.equals(Caller.LIFECYCLE)) {
+            new DirectoryRoom(left).requireNotExhausted();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.UUID;
 
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -54,9 +55,9 @@ public final class Applications {
         return database.rows(OF_OWNER, Applications::application, owner);
     }
 
-    /** Registers an application. Throws FORBIDDEN if its owner has too many, and BUSY. */
+    /** Registers an application. Throws FORBIDDEN if its owner has too many, NO_FREE_SLOT and BUSY. */
     public void create(Application application, Audit.Actor actor) {
-        awaitBudget(application);
+        admitWrite(application);
         database.inTransaction(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
             if (Sql.rows(connection, ALL_OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
@@ -69,9 +70,9 @@ public final class Applications {
         });
     }
 
-    /** Saves the name and the redirect URIs. Throws BUSY after thousands of changes in a minute. */
+    /** Saves the name and the redirect URIs. Throws NO_FREE_SLOT, and BUSY after thousands of changes in a minute. */
     public void update(Application application, Audit.Actor actor) {
-        awaitBudget(application);
+        admitWrite(application);
         String[] uris = application.redirectUris().toArray(String[]::new);
         database.run(connection -> {
             Origins.lockAccount(connection, actor);
@@ -92,9 +93,10 @@ public final class Applications {
         });
     }
 
-    private void awaitBudget(Application application) {
+    private void admitWrite(Application application) {
         writeBudget.await(application.owner());
         writeBudget.add(application.owner(), String.join("", application.redirectUris()).length());
+        database.autocommit(DirectoryRoom::read).requireNotExhausted();
     }
 
     private static Application application(ResultSet row) throws SQLException {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
@@ -126,8 +127,12 @@ public final class Credentials {
         return create(connection, draft);
     }
 
-    /** {@linkplain #lockSession Locks a session} that adds a credential. Throws FORBIDDEN if there are too many. */
+    /**
+     * {@linkplain #lockSession Locks a session} that adds a credential. Throws FORBIDDEN if there are too many, and
+     * NO_FREE_SLOT on an exhausted disk.
+     */
     static void requireRoom(Connection connection, UUID session, UUID account) throws SQLException {
+        DirectoryRoom.read(connection).requireNotExhausted();
         lockSession(connection, session);
         if (Sql.rows(connection, OF_ACCOUNT, row -> true, account).size() >= MAX_PER_ACCOUNT) {
             throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
@@ -79,11 +80,12 @@ public final class Grants {
         this.signer = signer;
     }
 
-    /** Records the consent of a signed-in person; returns the authorization code. */
+    /** Records the consent of a signed-in person; returns the authorization code. Throws NO_FREE_SLOT. */
     public TokenText create(Identity person, Application application, String scope, Binding binding,
             Audit.Actor actor) {
         TokenText code = TokenText.random();
         return database.inTransaction(connection -> {
+            DirectoryRoom.read(connection).requireNotExhausted();
             Credentials.lockSession(connection, person.requireSession());
             Sql.run(connection, INSERT, code.id(), person.requireAccount(), application.name(), binding.hash(code),
                     CODE_LIFETIME.toString(), application.id(), scope);

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.JwtSigner;
@@ -50,11 +51,12 @@ public record ProgramSignIns(Database database, JwtSigner signer) {
         return request(signer.verify(signedRequest).orElseThrow(ProgramSignIns::ended));
     }
 
-    /** Records a person's consent. Throws NOT_FOUND, and UNAUTHENTICATED if the session has just ended. */
+    /** Records a person's consent. Throws NOT_FOUND, NO_FREE_SLOT, and UNAUTHENTICATED if the session has ended. */
     public void allow(Identity person, String signedRequest, Audit.Actor actor) {
         Document claims = signer.verify(signedRequest).orElseThrow(ProgramSignIns::ended);
         Devices.Request request = request(claims);
         database.run(connection -> {
+            DirectoryRoom.read(connection).requireNotExhausted();
             Credentials.lockSession(connection, person.requireSession());
             Sessions.makeRoom(connection, person.requireAccount());
             if (Sql.run(connection, INSERT, UUID.fromString(claims.text("id").orElseThrow()),

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
@@ -82,8 +83,8 @@ public final class Favourites {
     }
 
     /**
-     * Marks or unmarks a file or folder that the caller may see. Throws FILE_NOT_FOUND, QUOTA_EXCEEDED, and FORBIDDEN
-     * for a limited credential, because favourites belong to the whole account.
+     * Marks or unmarks a file or folder that the caller may see. Throws FILE_NOT_FOUND, QUOTA_EXCEEDED, NO_FREE_SLOT,
+     * and FORBIDDEN for a limited credential, because favourites belong to the whole account.
      */
     public void set(FilePath path, Caller caller, boolean isFavourite) {
         caller.limit().requireNone();
@@ -98,6 +99,7 @@ public final class Favourites {
             if (!isFavourite) {
                 remove(connection, account, List.of(entry));
             } else if (!present.contains(entry)) {
+                DirectoryRoom.read(connection).requireNotExhausted();
                 boolean isFull = present.size() >= MAX_COUNT;
                 if (isFull && remove(connection, account, lost) == 0) {
                     throw QUOTA_EXCEEDED.because("an account has at most " + MAX_COUNT + " favourites");

@@ -28,7 +28,7 @@ import apidrive.common.job.Threads;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Disk;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.SqlFailure;
 import com.google.common.collect.Sets;
 import org.slf4j.Logger;
@@ -93,7 +93,6 @@ public final class DeletedDataJob implements Job {
     /** Not the budget of the history, but an upper bound of it. */
     private static final String WITH_TOO_MUCH_HISTORY =
             "SELECT name FROM directory.space WHERE quota IS NOT NULL AND stored - used - GREATEST(quota, peak) > ?";
-    private static final String IS_DISK_EXHAUSTED = "SELECT directory.disk_room() = " + Disk.EXHAUSTED;
     private static final String TOO_MANY = "too many of your uploads were deleted or have failed in the last 60 days; "
             + "try again later, or ask an administrator to lift your limit";
     private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
@@ -110,7 +109,7 @@ public final class DeletedDataJob implements Job {
     private final Supplier<Optional<Capacity>> certainCapacity;
     private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
     private volatile Set<String> waiting = Set.of();  // ids of payers
-    private volatile boolean isDiskExhausted;
+    private volatile DirectoryRoom diskRoom = DirectoryRoom.UNKNOWN;
 
     /** {@code certainCapacity} is empty while a node is away, which must not end a restore window within a quota. */
     public DeletedDataJob(Database directory, BooleanSupplier isDirectoryUp, StrangersShare share,
@@ -137,7 +136,7 @@ public final class DeletedDataJob implements Job {
         long begin = System.nanoTime();
         try {
             if (isDirectoryUp.getAsBoolean()) {
-                isDiskExhausted = directory.first(IS_DISK_EXHAUSTED, row -> row.getBoolean(1)).orElseThrow();
+                diskRoom = directory.autocommit(DirectoryRoom::read);
                 limit(payers(now), now);
             }
         } catch (SqlFailure | ProblemException e) {
@@ -153,9 +152,7 @@ public final class DeletedDataJob implements Job {
      * even for the released pin of a failed upload.
      */
     void requireAllowed(Owner payer) {
-        if (isDiskExhausted) {
-            throw Disk.refusal("is full");
-        }
+        diskRoom.requireNotExhausted();
         if (waiting.contains(payer.id())) {
             Optional<QueueState> request = Client.current().map(Client::queueState);
             request.ifPresent(state -> state.setAwaitsTransfer(true));

@@ -21,7 +21,7 @@ import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Disk;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
@@ -47,7 +47,6 @@ final class UploadTable {
             INSERT INTO directory.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
                 created_at, expires_at, pin, uploader, owner, is_local)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
-    private static final String IS_DISK_FULL = "SELECT WHERE directory.disk_room() <= 0";
     private static final String FIND = "SELECT " + COLUMNS + " FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String OWNER = "SELECT owner FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = FIND + " FOR UPDATE";
@@ -121,9 +120,7 @@ final class UploadTable {
 
     /** The last bytes of an upload are in its row, so the limits on chunks do not cover them. */
     private static void requireRoom(Connection connection) throws SQLException {
-        if (Sql.exists(connection, IS_DISK_FULL)) {
-            throw Disk.refusal("is full");
-        }
+        DirectoryRoom.read(connection).requireNotFull();
     }
 
     private static void insert(Connection connection, Digest id, Row row) throws SQLException {

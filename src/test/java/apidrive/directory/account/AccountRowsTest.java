@@ -1,6 +1,7 @@
 package apidrive.directory.account;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -20,15 +21,20 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.EncryptedSpaces;
+import apidrive.directory.FilePath;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.legacy.HifadhiInstances;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.secret.JwtSigner;
+import apidrive.directory.secret.MasterKey;
 import apidrive.directory.store.StoragePolicies;
 import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.sync.Favourites;
 import apidrive.testing.TestDatabase;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +101,29 @@ class AccountRowsTest {
         }
 
         assertThat(database.number(AUDITED + " WHERE action = 'set-limit'")).isEqualTo(2 * 205);
+    }
+
+    @Test
+    void on_an_exhausted_disk_an_account_signs_in_but_adds_nothing_else() {
+        Application application = new Application(UUID.randomUUID(), "ada", "app", Optional.empty(),
+                List.of("https://example.org/"));
+        new Applications(runner).create(application, asAda);
+        JwtSigner signer = new MasterKey(new byte[32]).signer("test", Instant::now);
+        ProgramSignIns programs = new ProgramSignIns(runner, signer);
+        String request = programs.start(new Devices.Request("test", CLIENT)).signedRequest();
+        Caller owner = new Caller("ada", CLIENT, false, Optional.of(ada), Optional.empty(), List.of());
+        database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', -1)");
+
+        Identity person = runner.inTransaction(connection -> Sessions.open(connection, "ada", ada, null, PROGRAM))
+                .orElseThrow().identity();
+
+        assertThat(List.<ThrowingCallable>of(
+                () -> runner.run(connection -> Credentials.requireRoom(connection, person.requireSession(), ada)),
+                () -> programs.allow(person, request, asAda),
+                () -> new Applications(runner).update(application, asAda),
+                () -> new Grants(runner, signer).create(person, application, "", new Grants.Binding("", ""), asAda),
+                () -> new Favourites(runner).set(FilePath.parse("ada", ""), owner, true)))
+                .allSatisfy(change -> assertThatThrownBy(change).matches(NO_FREE_SLOT::matches));
     }
 
     @Test
