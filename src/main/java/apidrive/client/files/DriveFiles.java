@@ -1,22 +1,15 @@
 package apidrive.client.files;
 
-import java.net.URI;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -27,59 +20,45 @@ import apidrive.client.cli.Table;
 import apidrive.client.crypto.SpaceKey;
 import apidrive.client.files.Change.Outcome;
 import apidrive.client.http.Http;
-import apidrive.client.http.RequestFailure;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.GroupNames;
 import apidrive.common.problem.Problem;
-import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 
 /**
  * The files and folders of all spaces on one server. Methods throw a {@link CommandFailure} if the server refuses or
- * does not answer. All paths are plain; this class encrypts those of an encrypted space as it sends them.
+ * does not answer. All paths are plain; {@link FileRequests} encrypts those of an encrypted space.
  */
 public final class DriveFiles {
-    private static final int MAX_ANSWER_BYTES = 16 << 20;  // room for a page of 1,000 entries with long paths
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int PRECONDITION_FAILED = 412;
-    private static final int SERVER_ERROR = 500;
     private static final Duration HEADER_RETRY_TIMEOUT = Duration.ofMinutes(1);  // if the server stops answering
 
-    private final Http http;
-    private final ServerUrl server;
-    private final Supplier<String> defaultSpace;
-    private final Optional<String> secret;
-    private final SpaceKeys keys;
+    private final FileRequests requests;
 
-    /** {@code secret} proves which files belong to the caller. */
     DriveFiles(Http http, ServerUrl server, Supplier<String> defaultSpace, Optional<String> secret) {
-        this.http = http;
-        this.server = server;
-        this.defaultSpace = defaultSpace;
-        this.secret = secret;
-        this.keys = new SpaceKeys(http, server);
+        this.requests = new FileRequests(http, server, defaultSpace, secret);
     }
 
-    Http http() {
-        return http;
+    FileRequests requests() {
+        return requests;
     }
 
     public ServerUrl server() {
-        return server;
+        return requests.server();
     }
 
     /** The name of the space that contains the path. */
     public String space(DrivePath path) {
-        return path.space().orElseGet(defaultSpace);
+        return requests.space(path);
     }
 
     /** The key of the path's space; empty if it is not encrypted. Throws a {@link CommandFailure} if it is locked. */
     public Optional<SpaceKey> key(DrivePath path) {
-        return keys.of(space(path));
+        return requests.key(path);
     }
 
     public boolean isPrivate(DrivePath path) {
@@ -97,13 +76,13 @@ public final class DriveFiles {
 
     private Optional<DriveFile> find(DrivePath path, Set<Problem> absent) throws InterruptedException {
         if (!path.isFolder()) {
-            ServerResponse answer = await(head(path));
+            ServerResponse answer = requests.await(requests.head(path));
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
                 DriveFile stored = file(path.name(), requireSuccess(path, answer), () -> info(path));
                 return Optional.of(decryption(path).map(one -> one.file(path, path.name(), stored)).orElse(stored));
             }
         }
-        ServerResponse answer = get(path.asFolder(), "?limit=1");
+        ServerResponse answer = requests.get(path.asFolder(), "?limit=1");
         if (answer.problem().filter(absent::contains).isPresent()) {
             return Optional.empty();
         }
@@ -142,7 +121,7 @@ public final class DriveFiles {
                 || find(path.top().child(path.path().split("/")[0] + "/")).isPresent()) {
             return Optional.empty();
         }
-        return new GroupNames(http, server).inGroup(path, space(path));
+        return new GroupNames(requests.http(), server()).inGroup(path, space(path));
     }
 
     /** Passes all files and folders in a folder to {@code entries}; {@code isRecursive} includes its subfolders. */
@@ -158,9 +137,9 @@ public final class DriveFiles {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
-            Document page = requireSuccess(folder, get(folder.asFolder(), query)).document();
+            Document page = requireSuccess(folder, requests.get(folder.asFolder(), query)).document();
             if (page.get("Entries", List.class).isEmpty()) {
-                throw new CommandFailure(ExitCode.FAILED, server + " did not answer with a listing of " + folder);
+                throw new CommandFailure(ExitCode.FAILED, server() + " did not answer with a listing of " + folder);
             }
             ServerResponse.documents(page, "Entries").forEach(entry -> entries.accept(
                     new DriveFile(entry, () -> info(folder.child(entry.text("Name").orElse(""))))));
@@ -176,7 +155,7 @@ public final class DriveFiles {
     }
 
     public void createFolder(DrivePath path) throws InterruptedException {
-        requireSuccess(path, change("PUT", path.asFolder(), "", Map.of(), () -> Outcome.REPEAT));
+        requireSuccess(path, requests.change("PUT", path.asFolder(), "", Map.of(), () -> Outcome.REPEAT));
     }
 
     /** Renames or moves a file or folder. If there is a file at {@code to}, it gets a new version. */
@@ -197,7 +176,7 @@ public final class DriveFiles {
 
     /** Copies a file to an unused path in its space. Throws {@link FileChanged} if it changed since the listing. */
     public void copyIfUnchanged(DrivePath from, DriveFile listed, DrivePath to) throws InterruptedException {
-        requireSuccess(from, change("POST", from, "?copy=" + ServerUrl.encoded(stored(to).path()),
+        requireSuccess(from, requests.change("POST", from, "?copy=" + ServerUrl.encoded(requests.stored(to).path()),
                 listed.ifUnchanged(), () -> copied(listed, to)));
     }
 
@@ -211,7 +190,7 @@ public final class DriveFiles {
         if (changes.isEmpty()) {
             return true;
         }
-        ServerResponse answer = change("POST", path, "?touch", changes.headers(listed.ifUnchanged()),
+        ServerResponse answer = requests.change("POST", path, "?touch", changes.headers(listed.ifUnchanged()),
                 () -> Outcome.REPEAT);
         if (answer.status() == FORBIDDEN) {
             progress.printNote(Table.printable(path + " keeps its date and executable bit: " + answer.describe()));
@@ -222,24 +201,24 @@ public final class DriveFiles {
     }
 
     void moveToTrash(DrivePath path) throws InterruptedException {
-        requireSuccess(path, change("POST", path, "?trash", Map.of(), () -> removed(path, Outcome.UNKNOWN)));
+        requireSuccess(path, requests.change("POST", path, "?trash", Map.of(), () -> removed(path, Outcome.UNKNOWN)));
     }
 
     /** Moves a file to the trash; false if it is gone. Throws {@link FileChanged} if it has changed. */
     public boolean moveToTrashIfUnchanged(DrivePath path, DriveFile listed) throws InterruptedException {
-        return isRemoved(path, change("POST", path, "?trash", listed.ifUnchanged(),
+        return isRemoved(path, requests.change("POST", path, "?trash", listed.ifUnchanged(),
                 () -> removed(path, Outcome.REPEAT)));
     }
 
     /** Deletes an empty folder; returns false if it is gone or not empty. */
     public boolean deleteIfEmpty(DrivePath folder) throws InterruptedException {
-        return isRemoved(folder, change("DELETE", folder.asFolder(), "", Map.of(),
+        return isRemoved(folder, requests.change("DELETE", folder.asFolder(), "", Map.of(),
                 () -> removed(folder.asFolder(), Outcome.REPEAT)));
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it. */
     void delete(DrivePath path) throws InterruptedException {
-        ServerResponse answer = change("DELETE", path, path.isFolder() ? "?recursive" : "", Map.of(),
+        ServerResponse answer = requests.change("DELETE", path, path.isFolder() ? "?recursive" : "", Map.of(),
                 () -> removed(path, Outcome.UNKNOWN));
         requireSuccess(path, answer);
         if (answer.headers().firstValue("Apidrive-In-Trash").isPresent()) {
@@ -248,54 +227,9 @@ public final class DriveFiles {
         }
     }
 
-    /** Asks for the headers of a file as it will remain after a failover; or else returns why that is not known. */
-    CompletableFuture<ServerResponse> confirmedHead(DrivePath path) {
-        return confirm(path).thenCompose(answer -> answer.status() < SERVER_ERROR ? head(path)
-                : CompletableFuture.completedFuture(answer));
-    }
-
-    /**
-     * A change with an unknown outcome can be visible although no standby of the directory has it. Any answer to a
-     * write, except a server error, proves that they have all earlier changes; this write changes nothing.
-     */
-    private CompletableFuture<ServerResponse> confirm(DrivePath path) {
-        return put(new DrivePath(path.space(), "any"), "?check&size=0", BodyPublishers.noBody(), Map.of());
-    }
-
-    /** Returns a check that calls a change done only if it is still there after {@link #confirm}. */
-    private Change.Check confirmed(DrivePath path, Change.Check check) {
-        return () -> {
-            Outcome seen = check.run();
-            if (seen != Outcome.DONE) {
-                return seen;
-            }
-            return await(confirm(path)).status() < SERVER_ERROR ? check.run() : Outcome.UNKNOWN;
-        };
-    }
-
-    private CompletableFuture<ServerResponse> head(DrivePath path) {
-        return http.exchange("HEAD", url(path, ""), BodyPublishers.noBody(), headers(Map.of()), 0);
-    }
-
-    /** Writes a file, or only checks rights and quota if {@code query} says so. */
-    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body,
-            Map<String, String> headers) {
-        return http.exchange("PUT", url(path, query), body, headers(headers), MAX_ANSWER_BYTES);
-    }
-
-    /** Writes a file with the bytes of a stored object. */
-    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> headers) {
-        return http.slowExchange("PUT", url(path, "?root=" + root), headers(headers), MAX_ANSWER_BYTES);
-    }
-
     /** Returns a reader that resumes for this long after the server stops answering. */
     public RemoteFileReader reader(Duration retryTimeout) {
-        return new RemoteFileReader(server, this::read, retryTimeout);
-    }
-
-    /** Reads a file's bytes. */
-    CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> headers, BodyHandler<byte[]> handler) {
-        return http.read(url(path, ""), headers(headers), handler);
+        return new RemoteFileReader(server(), requests::read, retryTimeout);
     }
 
     /** Returns the answer if it is a success. Otherwise throws a {@link CommandFailure} that names the path. */
@@ -333,66 +267,24 @@ public final class DriveFiles {
 
     private ServerResponse transfer(String operation, DrivePath from, DrivePath to, Change.Check check)
             throws InterruptedException {
-        String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(stored(to).path());
+        String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(requests.stored(to).path());
         if (space(from).equals(space(to))) {
-            return change("POST", from, query, Map.of(), check);
+            return requests.change("POST", from, query, Map.of(), check);
         }
         if (key(from).isPresent() || key(to).isPresent()) {
             throw new CommandFailure(ExitCode.FAILED, "the server cannot copy or move files into or out of an "
                     + "encrypted space; copy them to this computer first");
         }
         String toOtherSpace = query + "&space=" + ServerUrl.encoded(space(to));
-        return new Change(server, () -> slowRequest("POST", from, toOtherSpace), confirmed(from, check)).send();
-    }
-
-    /** Sends a request without a body, whose answer may take minutes. */
-    CompletableFuture<ServerResponse> slowRequest(String method, DrivePath path, String query) {
-        return http.slowExchange(method, url(path, query), headers(Map.of()), MAX_ANSWER_BYTES);
-    }
-
-    /** Sends a change. If its outcome is unknown, {@code check} finds out whether to repeat it. */
-    ServerResponse change(String method, DrivePath path, String query, Map<String, String> extra,
-            Change.Check check) throws InterruptedException {
-        URI url = url(path, query);
-        return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(extra),
-                MAX_ANSWER_BYTES), confirmed(path, check)).send();
+        return requests.slowChange(from, toOtherSpace, check);
     }
 
     private Document info(DrivePath file) throws InterruptedException {
-        return requireSuccess(file, get(file, "?info")).document();
-    }
-
-    ServerResponse get(DrivePath path, String query) throws InterruptedException {
-        return await(http.exchange("GET", url(path, query), BodyPublishers.noBody(), headers(Map.of()),
-                MAX_ANSWER_BYTES));
-    }
-
-    ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {
-        try {
-            return exchange.get();
-        } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e.getCause()).messageFor(server));
-        }
-    }
-
-    private URI url(DrivePath path, String query) {
-        return server.files(space(path), stored(path).encoded(), query);
-    }
-
-    /** The path as the server knows it. */
-    DrivePath stored(DrivePath path) {
-        return key(path).map(key -> new DrivePath(path.space(), key.encryptPath(path.path()))).orElse(path);
+        return requireSuccess(file, requests.get(file, "?info")).document();
     }
 
     Optional<Decryption> decryption(DrivePath path) {
         return key(path).map(key -> new Decryption(reader(HEADER_RETRY_TIMEOUT), key));
-    }
-
-    private Map<String, String> headers(Map<String, String> extra) {
-        Map<String, String> headers = new HashMap<>(extra);
-        headers.put("Accept", Format.JSON_TYPE);
-        secret.ifPresent(text -> headers.put(SecretFile.HEADER, text));
-        return headers;
     }
 
     private static DriveFile folder(String name) {

@@ -17,9 +17,11 @@ import apidrive.common.wire.Document;
 /** The trash and the rewinds of all spaces on one server. Paths and errors are those of {@link DriveFiles}. */
 public final class DriveHistory {
     private final DriveFiles files;
+    private final FileRequests requests;
 
     public DriveHistory(DriveFiles files) {
         this.files = files;
+        this.requests = files.requests();
     }
 
     /**
@@ -30,7 +32,8 @@ public final class DriveHistory {
         int unreadable = 0;
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {
-            Document page = requireSuccess(top, files.get(top, "?trash&limit=1000&after=" + after.get())).document();
+            Document page = requireSuccess(top, requests.get(top, "?trash&limit=1000&after=" + after.get()))
+                    .document();
             for (Document item : ServerResponse.documents(page, "Entries")) {
                 Optional<Document> plain =
                         files.decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item));
@@ -44,8 +47,8 @@ public final class DriveHistory {
 
     /** Moves an item of the trash to {@code to}, or else to its old path. Returns false if that is taken. */
     boolean restore(DrivePath top, Document item, Optional<DrivePath> to) throws InterruptedException {
-        ServerResponse answer = files.change("POST", top, "?restore=" + item.number("Number").orElseThrow()
-                + to.map(path -> "&to=" + ServerUrl.encoded(files.stored(path).path())).orElse(""), Map.of(),
+        ServerResponse answer = requests.change("POST", top, "?restore=" + item.number("Number").orElseThrow()
+                + to.map(path -> "&to=" + ServerUrl.encoded(requests.stored(path).path())).orElse(""), Map.of(),
                 () -> Outcome.UNKNOWN);
         if (answer.problem().equals(Optional.of(Problem.FILE_EXISTS))) {
             return false;
@@ -58,15 +61,15 @@ public final class DriveHistory {
     boolean restoreGroup(DrivePath folder, String group) throws InterruptedException {
         Document answer;
         do {
-            answer = requireSuccess(folder, files.change("POST", folder, "?restore&group=" + ServerUrl.encoded(group),
-                    Map.of(), () -> Outcome.UNKNOWN)).document();
+            answer = requireSuccess(folder, requests.change("POST", folder,
+                    "?restore&group=" + ServerUrl.encoded(group), Map.of(), () -> Outcome.UNKNOWN)).document();
         } while (!answer.get("IsComplete", Boolean.class).orElseThrow());
         return answer.number("Taken").orElseThrow() == 0;
     }
 
     /** Asks what a rewind would change, by stored paths. {@code paging} continues the query. */
     public Document previewRewind(DrivePath folder, Instant moment, String paging) throws InterruptedException {
-        return requireSuccess(folder, files.await(rewind("GET", folder, moment, paging))).document();
+        return requireSuccess(folder, requests.await(rewind("GET", folder, moment, paging))).document();
     }
 
     /** Starts a rewind, and returns its status. It is never repeated, which would replace that status. */
@@ -77,10 +80,10 @@ public final class DriveHistory {
 
     /** Returns the status of the running or last rewind in the folder's space. */
     public Document lastRewind(DrivePath folder) throws InterruptedException {
-        return requireSuccess(folder, files.get(folder.top(), "?rewind")).document();
+        return requireSuccess(folder, requests.get(folder.top(), "?rewind")).document();
     }
 
     private CompletableFuture<ServerResponse> rewind(String method, DrivePath folder, Instant moment, String more) {
-        return files.slowRequest(method, folder, "?rewind=" + ServerUrl.encoded(moment.toString()) + more);
+        return requests.slowRequest(method, folder, "?rewind=" + ServerUrl.encoded(moment.toString()) + more);
     }
 }

@@ -36,10 +36,12 @@ public final class Upload {
     private static final String LIFETIME = "P1D";  // an uploaded object expires unless it is linked to a file
 
     private final DriveFiles files;
+    private final FileRequests requests;
     private final Duration retryTimeout;
 
     public Upload(DriveFiles files, Duration retryTimeout) {
         this.files = files;
+        this.requests = files.requests();
         this.retryTimeout = retryTimeout;
     }
 
@@ -66,7 +68,7 @@ public final class Upload {
         }
         try {
             DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
-                    files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), extra)));
+                    requests.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), extra)));
             putResumably(source, bytes, target, extra, progress);
         } catch (ObjectPut.OverQuota e) {  // one request counts only against the file's space, which has room
             if (!tryPut(bytes, target, extra) && !isStored(target, bytes.sha256())) {
@@ -89,7 +91,7 @@ public final class Upload {
                 source.toRealPath().toString(), target.toString());
         Files.createDirectories(journal.getParent());
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
-        ObjectPut upload = new ObjectPut(files.http(), files.server(), options, retryTimeout);
+        ObjectPut upload = new ObjectPut(requests.http(), files.server(), options, retryTimeout);
         ObjectPut.Done object = upload.put(bytes, journal, progress);
         Map<String, String> headers = headers(bytes, object.sha256(), extra);
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
@@ -106,16 +108,17 @@ public final class Upload {
     /** Before each further attempt, looks whether the last one has succeeded, which would add a version twice. */
     private ServerResponse link(DrivePath target, ObjectPut.Done object, Map<String, String> headers)
             throws InterruptedException {
-        Supplier<CompletableFuture<ServerResponse>> link = () -> files.link(target, object.root(), headers);
+        Supplier<CompletableFuture<ServerResponse>> link = () -> requests.link(target, object.root(), headers);
         AtomicBoolean isRepeated = new AtomicBoolean();
         return new RetryPolicy(retryTimeout).send(files.server(), () -> !isRepeated.getAndSet(true) ? link.get()
-                : files.confirmedHead(target).thenCompose(head -> describes(head, object.sha256()) || isTransient(head)
-                        ? CompletableFuture.completedFuture(head) : link.get()));
+                : requests.confirmedHead(target)
+                        .thenCompose(head -> describes(head, object.sha256()) || isTransient(head)
+                                ? CompletableFuture.completedFuture(head) : link.get()));
     }
 
     /** Whether the file has these bytes, as it does if a request without an answer has succeeded. */
     private boolean isStored(DrivePath target, String sha256) throws InterruptedException {
-        ServerResponse head = new RetryPolicy(retryTimeout).send(files.server(), () -> files.confirmedHead(target));
+        ServerResponse head = new RetryPolicy(retryTimeout).send(files.server(), () -> requests.confirmedHead(target));
         return describes(head, sha256);
     }
 
@@ -133,7 +136,7 @@ public final class Upload {
         Map<String, String> headers = headers(source, source.sha256(), extra);
         BodyPublisher body = ObjectPut.body(source, 0, source.size());
         try {
-            ServerResponse answer = files.put(target, "", body, headers).get();
+            ServerResponse answer = requests.put(target, "", body, headers).get();
             if (isTransient(answer)) {
                 return false;
             }
