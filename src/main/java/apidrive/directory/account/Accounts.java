@@ -22,7 +22,6 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Spaces;
-import apidrive.directory.origin.Appointees;
 import apidrive.directory.origin.LostRights;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -55,11 +54,8 @@ public final class Accounts {
     private static final String INSERT = """
             INSERT INTO directory.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
-    private static final String UPDATE = """
-            UPDATE directory.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
-    private static final String OVERRULE_PROVIDER = """
-            UPDATE directory.account SET is_disabled_by_provider = false
-             WHERE account = ? AND is_disabled_by_provider""";
+    private static final String DISABLE =
+            "UPDATE directory.account SET is_administrator = false, is_disabled = NOT is_group WHERE account = ?";
     /** The person then waits for an administrator. Without the row, the next sign-in would create a new account. */
     private static final String UNLINK = """
             UPDATE directory.provider_link
@@ -76,11 +72,6 @@ public final class Accounts {
         public static Draft person(String name, Optional<String> displayName, Optional<String> email) {
             return new Draft(name, displayName, false, false, email);
         }
-    }
-
-    /** Changes to an account; an empty value leaves its field unchanged. */
-    public record Update(Optional<String> displayName, Optional<Boolean> isAdministrator,
-            Optional<Boolean> isDisabled) {
     }
 
     private final Database database;
@@ -190,16 +181,16 @@ public final class Accounts {
      * the account has set up and no longer manages, such as stores and tokens, but not the shares of groups. Throws
      * NOT_FOUND and MALFORMED.
      */
-    public void update(String name, Update update, Audit.Actor actor) {
+    public void update(String name, AccountUpdate update, Audit.Actor actor) {
         if (update.isAdministrator().isEmpty() && update.isDisabled().isEmpty()) {  // a new name stops no other work
-            database.run(connection -> update(connection, lock(connection, name), update, actor));
+            database.run(connection -> update.applyTo(connection, lock(connection, name), actor));
             return;
         }
         new PriorityTransaction(database, actor).run(connection -> {
             boolean losesAccess = update.isDisabled().orElse(false)
                     || !update.isAdministrator().orElse(true) && get(connection, name).isAdministrator();
-            update(connection, losesAccess ? freezeAndLock(connection, name) : lockForRevocation(connection, name),
-                    update, actor);
+            update.applyTo(connection,
+                    losesAccess ? freezeAndLock(connection, name) : lockForRevocation(connection, name), actor);
         });
     }
 
@@ -212,9 +203,8 @@ public final class Accounts {
     public void distrust(String name, boolean disables, Audit.Actor actor) {
         new PriorityTransaction(database, actor).run(connection -> {
             Account account = freezeAndLock(connection, name);
-            update(connection, account,
-                    new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
-                    actor);
+            new AccountUpdate(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled()))
+                    .applyTo(connection, account, actor);
             Origins.delete(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()));  // if suspended
             if (disables) {
                 new Revocation(connection, account.id(), Optional.empty()).endCredentials();
@@ -228,54 +218,15 @@ public final class Accounts {
     /** Appoints or demotes an administrator in the caller's transaction. Its requests work until the commit. */
     public static void setAdministrator(Connection connection, String name, boolean isAdministrator,
             Audit.Actor actor) throws SQLException {
-        update(connection, lockForRevocation(connection, name),
-                new Update(Optional.empty(), Optional.of(isAdministrator), Optional.empty()), actor);
+        new AccountUpdate(Optional.empty(), Optional.of(isAdministrator), Optional.empty())
+                .applyTo(connection, lockForRevocation(connection, name), actor);
     }
 
     /** Disables or enables an account in the caller's transaction, like {@link #update}. */
     public static void setDisabled(Connection connection, String name, boolean isDisabled, Audit.Actor actor)
             throws SQLException {
-        update(connection, lockForRevocation(connection, name),
-                new Update(Optional.empty(), Optional.empty(), Optional.of(isDisabled)), actor);
-    }
-
-    static void update(Connection connection, Account account, Update update, Audit.Actor actor)
-            throws SQLException {
-        boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
-        boolean isDisabled = update.isDisabled().orElse(account.isDisabled());
-        if (account.isGroup() && (isAdministrator || isDisabled)) {
-            throw MALFORMED.because("a group can neither be an administrator nor be disabled");
-        }
-        if (isAdministrator != account.isAdministrator()) {
-            Origins.update(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), isAdministrator,
-                    actor);
-        }
-        if (account.isDisabled() && !isDisabled) {  // disabling keeps the origins, or it would hide a takeover
-            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
-        }
-        String displayName = Account.label(update.displayName().orElse(account.displayName()));
-        if (isAdministrator != account.isAdministrator() || isDisabled != account.isDisabled()
-                || !displayName.equals(account.displayName())) {
-            Audit.recordSuccess(connection, actor, "change-account",
-                    account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
-            Sql.run(connection, UPDATE, displayName, isAdministrator, isDisabled, account.id());
-        } else {
-            actor.requireAccess(connection);  // the request may have waited behind the actor's lock-out
-        }
-        if (update.isDisabled().isPresent()) {
-            Sql.run(connection, OVERRULE_PROVIDER, account.id());
-        }
-        if (isDisabled || account.isAdministrator() && !isAdministrator) {
-            LostRights.suspend(connection, account.id(), actor);
-        }
-        if (account.isAdministrator() && !isAdministrator) {
-            Appointees.showRolesOf(connection, account.id());
-        }
-        if (isDisabled) {
-            Sessions.signOutAll(connection, account.id(), Optional.empty());
-            Shares.deleteAnonymous(connection, account.id());
-            Revocation.endUploads(connection, account.id());
-        }
+        new AccountUpdate(Optional.empty(), Optional.empty(), Optional.of(isDisabled))
+                .applyTo(connection, lockForRevocation(connection, name), actor);
     }
 
     /**
@@ -324,7 +275,7 @@ public final class Accounts {
     static void deleteWithoutSpace(Connection connection, Account account, Audit.Actor actor) throws SQLException {
         AccountKeys.requireDeletable(connection, account);
         Audit.recordSuccess(connection, actor, Audit.DELETE_ACCOUNT, account.name());
-        Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
+        Sql.run(connection, DISABLE, account.id());
         LostRights.suspend(connection, account.id(), actor);  // being disabled, it has lost all spaces
         Shares.deleteAllOf(connection, account.id());
         Sql.run(connection, UNLINK, actor.name(), account.id());

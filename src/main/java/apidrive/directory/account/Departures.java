@@ -184,8 +184,7 @@ public final class Departures {
     private static void disable(Connection connection, Account person, Leaver leaver, Audit.Actor actor)
             throws SQLException {
         endAccess(connection, person, leaver, actor);
-        Accounts.update(connection, person,
-                new Accounts.Update(Optional.empty(), Optional.of(false), Optional.of(true)), actor);
+        new AccountUpdate(Optional.empty(), Optional.of(false), Optional.of(true)).applyTo(connection, person, actor);
     }
 
     private static void delete(Connection connection, Account person, Audit.Actor actor) throws SQLException {

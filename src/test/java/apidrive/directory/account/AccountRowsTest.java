@@ -151,7 +151,7 @@ class AccountRowsTest {
         Runnable changes = () -> {
             new Spaces(runner).configure("ada", new SpaceSettings(5, Optional.empty(), false, false, true), owner);
             new StoragePolicies(runner).set("ada", StoragePolicy.DEFAULT, owner);
-            accounts.update("ada", new Accounts.Update(Optional.of("Ada"), Optional.empty(), Optional.empty()),
+            accounts.update("ada", new AccountUpdate(Optional.of("Ada"), Optional.empty(), Optional.empty()),
                     asAda);
             accounts.setEmail("ada", Optional.of("ada@example.org"), asAda);
             runner.run(connection -> Members.add(connection, "team", "ada", ADMIN));

@@ -27,6 +27,7 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
@@ -316,7 +317,7 @@ class ProviderAccountsTest {
         admit("1", "ada");
         admit("2", "bob", "sales");
         new Members(runner).add("sales", "ada", root);
-        accounts.update("ada", new Accounts.Update(Optional.empty(), Optional.of(true), Optional.empty()), root);
+        accounts.update("ada", new AccountUpdate(Optional.empty(), Optional.of(true), Optional.empty()), root);
 
         admit("1", "ada", "sales", "admins");
 
@@ -625,7 +626,7 @@ class ProviderAccountsTest {
         links.link(LDAP, "thief", Optional.of("boss"), victim);
         String stolen = token(signIn(withServer(LDAP, "good"), "thief"));
         providers.delete(LDAP, victim);
-        accounts.update("boss", new Accounts.Update(Optional.empty(), Optional.of(false), Optional.empty()), victim);
+        accounts.update("boss", new AccountUpdate(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
         passwords.links().create("victim", true, root);
         signIn(PROVIDER, "boss", "admins");
@@ -823,7 +824,7 @@ class ProviderAccountsTest {
         localAdministrator("boss", OPERATOR);
         TokenText link =
                 passwords.links().create("boss", false, actor(linkThief("boss", victim))).orElseThrow().token();
-        accounts.update("boss", new Accounts.Update(Optional.empty(), Optional.of(false), Optional.empty()), victim);
+        accounts.update("boss", new AccountUpdate(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
         passwords.links().create("victim", true, root);
 

@@ -5,18 +5,19 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.directory.mail.PasswordMail;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.AccountFacts;
+import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Members;
 import apidrive.directory.account.PasswordLinks;
 import apidrive.directory.account.Passwords;
+import apidrive.directory.mail.PasswordMail;
 import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.right.GroupRole;
 import apidrive.http.DocumentWriter;
@@ -104,7 +105,7 @@ public final class AccountAdminResource {
         if (fields.has("Email")) {
             accounts.setEmail(name, fields.text("Email"), AccessFilter.actor(request));
         }
-        accounts.update(name, new Accounts.Update(fields.text("DisplayName"), fields.flag("IsAdministrator"),
+        accounts.update(name, new AccountUpdate(fields.text("DisplayName"), fields.flag("IsAdministrator"),
                 fields.flag("IsDisabled")), AccessFilter.actor(request));
     }
 

@@ -8,7 +8,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
+import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Sessions;
 import apidrive.http.Answer;
@@ -64,7 +64,7 @@ record RestAuthRoutes(AuthParts parts) {
         if (!input.text("username").orElse(account.name()).equalsIgnoreCase(account.name())) {
             throw new InvalidField("username", "the name of an account cannot be changed");
         }
-        parts.accounts().update(account.name(), new Accounts.Update(Users.displayName(input, account.displayName()),
+        parts.accounts().update(account.name(), new AccountUpdate(Users.displayName(input, account.displayName()),
                 Optional.empty(), Optional.empty()), call.actor());
         return user(call);
     }

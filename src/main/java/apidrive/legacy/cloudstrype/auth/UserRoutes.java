@@ -10,6 +10,7 @@ import java.util.UUID;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Sessions;
@@ -87,7 +88,7 @@ record UserRoutes(AuthParts parts) {
     private Answer update(Call call) {
         Account account = changeable(call);
         Input input = Input.of(call);
-        Accounts.Update update = new Accounts.Update(Users.displayName(input, account.displayName()),
+        AccountUpdate update = new AccountUpdate(Users.displayName(input, account.displayName()),
                 input.flag("is_admin").filter(value -> value != account.isAdministrator()),
                 input.flag("is_active").map(value -> !value).filter(value -> value != account.isDisabled()));
         if (update.isAdministrator().isPresent() || update.isDisabled().isPresent()) {
