@@ -153,7 +153,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.node }} has {{ $value | humanizePercentage }} of its slots free"
-          action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node."
+          action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add nodes until there are more nodes than copies."
 
       - alert: ApiDriveSlotsFullSoon
         expr: >-
@@ -166,7 +166,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.node }} will have no free slot within four days, at the pace of the last six hours"
-          action: "Raise APIDRIVE_SLOTS if the disk has room, or add a node."
+          action: "Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies."
 
       - alert: ApiDriveFull
         expr: max by (job, node) (apidrive_slots_used{job="apidrive"} >= apidrive_slots_offered{job="apidrive"})
@@ -174,7 +174,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.node }} has no free slot: new chunks are answered 507"
-          action: "Raise APIDRIVE_SLOTS if the disk has room, or add a node. Reads and expiry continue."
+          action: "Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies. Reads and expiry continue."
 
       - alert: ApiDriveDiskLow
         expr: max by (job, node) (apidrive_disk_low{job="apidrive"} == 1)

@@ -191,7 +191,7 @@ tests:
           - exp_labels: {job: apidrive, node: a, severity: ticket}
             exp_annotations:
               summary: a has 5% of its slots free
-              action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node."
+              action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add nodes until there are more nodes than copies."
 
   - name: a large node gets its second node, which takes hours to fill
     interval: 1m
@@ -305,25 +305,25 @@ tests:
           - exp_labels: {job: apidrive, node: full, severity: ticket}
             exp_annotations:
               summary: full has 0% of its slots free
-              action: Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node.
+              action: Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add nodes until there are more nodes than copies.
       - eval_time: 9h
         alertname: ApiDriveFull
         exp_alerts:
           - exp_labels: {job: apidrive, node: full, severity: page}
             exp_annotations:
               summary: "full has no free slot: new chunks are answered 507"
-              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node. Reads and expiry continue.
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies. Reads and expiry continue.
       - eval_time: 9h
         alertname: ApiDriveSlotsFullSoon
         exp_alerts:
           - exp_labels: {job: apidrive, node: full, severity: ticket}
             exp_annotations:
               summary: full will have no free slot within four days, at the pace of the last six hours
-              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node.
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies.
           - exp_labels: {job: apidrive, node: filling, severity: ticket}
             exp_annotations:
               summary: filling will have no free slot within four days, at the pace of the last six hours
-              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node.
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies.
 
   - name: damaged bytes
     interval: 1m

@@ -21,7 +21,7 @@ record BackupModule(NodeContext context, StorageModules storage, PieceModule pie
     List<PeerRoute> peerRoutes() {
         MembershipModule network = storage.network();
         NetworkCapacity capacity = new NetworkCapacity(network.membership(), storage.local().service(),
-                context.config().network().copies());
+                context.config().network());
         return !network.isClosed() ? List.of() : List.of(new RestoreRoute(storage.replication().chunks(),
                 network.view(), capacity, context.directory().connection()::state));
     }

@@ -1,5 +1,6 @@
 package apidrive.app;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,26 +16,26 @@ import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.status.Capacity;
-import apidrive.common.wire.Chunk;
+import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.NodeId;
 
-/** Estimates the room for files: the slots of the reachable nodes, divided by the number of copies. */
-record NetworkCapacity(Membership membership, ChunkService chunks, int copies) implements Supplier<Capacity> {
+/** Estimates the room for files from the slots of the reachable nodes. */
+record NetworkCapacity(Membership membership, ChunkService chunks, NodeConfig.Network settings)
+        implements Supplier<Capacity> {
+    /** While a node is unreachable, all slots count: the restart of a large one must not shrink the limits. */
     @Override
     public Capacity get() {
-        Map<NodeId, Slots> slots = slotsByNode(membership);
-        slots.put(membership.id(), chunks.slots());  // more recent than the last report
-        List<Slots> nodes = slots.values().stream().filter(node -> node.total() > 0).toList();
-        double bytesPerSlot = (double) Chunk.MAX_BYTES / Math.max(1, Math.min(copies, nodes.size()));
-        return new Capacity((long) (nodes.stream().mapToDouble(Slots::total).sum() * bytesPerSlot),
-                (long) (nodes.stream().mapToDouble(Slots::free).sum() * bytesPerSlot));
+        long accepting = members(membership).filter(member -> member.profile().offersRoom()).count();
+        int quorum = isComplete() ? (int) Math.min(settings.ack(), Math.max(1, accepting)) : 1;
+        return Capacity.of(nodes(), settings.copies(), quorum);
     }
 
-    /** Returns the capacity; empty while a node is unreachable, because that one may have the free slots. */
+    /**
+     * Returns the capacity for deleting history, or data within a quota, when room is short. It counts all slots, so
+     * that adding a small node deletes neither. Empty while a node is unreachable, which may have the free slots.
+     */
     Optional<Capacity> ifComplete() {
-        boolean isComplete = members(membership)
-                .allMatch(member -> member.reachable() || member.profile().declared() == AnnouncedState.LEFT);
-        return isComplete ? Optional.of(get()) : Optional.empty();
+        return isComplete() ? Optional.of(Capacity.of(nodes(), settings.copies(), 1)) : Optional.empty();
     }
 
     /** Returns the slots of each reachable node, as reported a few seconds ago. */
@@ -46,6 +47,17 @@ record NetworkCapacity(Membership membership, ChunkService chunks, int copies) i
             slots.put(member.id(), new Slots(member.profile().slots(), load.slotsUsed()));
         });
         return slots;
+    }
+
+    private boolean isComplete() {
+        return members(membership)
+                .allMatch(member -> member.reachable() || member.profile().declared() == AnnouncedState.LEFT);
+    }
+
+    private Collection<Slots> nodes() {
+        Map<NodeId, Slots> slots = slotsByNode(membership);
+        slots.put(membership.id(), chunks.slots());  // more recent than the last report
+        return slots.values();
     }
 
     private static Stream<Member> members(Membership membership) {

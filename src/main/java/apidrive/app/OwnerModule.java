@@ -43,7 +43,7 @@ final class OwnerModule {
             ClientLimits clients) {
         int copies = context.config().network().copies();
         this.context = context;
-        this.network = new NetworkCapacity(membership.membership(), chunks, copies);
+        this.network = new NetworkCapacity(membership.membership(), chunks, context.config().network());
         this.capacity = context.config().chunks().slots() * Chunk.MAX_BYTES;
         this.leases = new LeaseOwners(new LeaseOwnerTable(context.database(), context.leaseClock(), chunks::evict),
                 membership.view(), membership.client(), context.epochs(), copies);
