@@ -6,12 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import apidrive.common.placement.Placement;
+import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -76,6 +82,30 @@ public final class TestNetwork implements AutoCloseable {
                     .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri(""))
                             .isEqualTo(nodes.size()));
         }
+    }
+
+    /**
+     * Returns when each chunk is on its replicas, and nowhere else. A write that takes two seconds also goes to a
+     * fallback node, which may confirm it first. All nodes must be running.
+     */
+    public void awaitReplicas() {
+        List<NodeId> ids = databases.stream().map(database -> new NodeId(UUID.fromString(
+                database.texts("SELECT id::text FROM apidrive.node").get(0)))).toList();
+        Placement placement = Placement.of(Placement.DEFAULT_BITS, IntStream.range(0, size())
+                .mapToObj(node -> new Placement.Server(ids.get(node), settings.get(node).get("zone"), 1)).toList());
+        Awaitility.await().untilAsserted(() -> {
+            Map<String, Set<NodeId>> holders = new HashMap<>();
+            for (int node = 0; node < size(); node++) {
+                for (String chunk : databases.get(node).texts("SELECT id || ' ' || copies FROM apidrive.chunk")) {
+                    holders.computeIfAbsent(chunk, any -> new HashSet<>()).add(ids.get(node));
+                }
+            }
+            holders.forEach((chunk, actual) -> {
+                String[] idAndCopies = chunk.split(" ");
+                assertThat(actual).hasSameElementsAs(placement.replicas(
+                        new ChunkId(UUID.fromString(idAndCopies[0])), Integer.parseInt(idAndCopies[1])));
+            });
+        });
     }
 
     @Override

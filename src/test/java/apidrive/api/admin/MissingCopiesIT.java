@@ -29,6 +29,7 @@ class MissingCopiesIT {
             for (int i = 0; i < CHUNKS; i++) {
                 store(network.node(0), "a chunk of which a copy is lost, number " + i);
             }
+            network.awaitReplicas();
             long lost = network.node(3).database().number("SELECT count(*) FROM apidrive.chunk");
             List<TestNode> survivors = List.of(network.node(0), network.node(1), network.node(2));
             network.stop(3);

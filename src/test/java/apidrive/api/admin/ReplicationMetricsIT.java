@@ -43,6 +43,7 @@ class ReplicationMetricsIT {
             store("?ack=all", i);
         }
         store("?copies=1", CHUNKS);
+        network.awaitReplicas();
     }
 
     @AfterAll

@@ -111,9 +111,9 @@ class OriginalClientsIT {
             String path = "/fetch/" + Sha1.of(data);
             TestClient.of(network.node(0)).post("/upload", data);
             String leaf = "SELECT count(*) FROM apidrive.chunk WHERE size = 60000";
-            Awaitility.await().untilAsserted(() -> assertThat(IntStream.range(0, 6).filter(i ->
-                    network.node(i).database().number(leaf) == 1)).hasSize(3));
+            network.awaitReplicas();
             int[] others = IntStream.range(0, 6).filter(i -> network.node(i).database().number(leaf) == 0).toArray();
+            assertThat(others).hasSize(3);
             for (int reader : others) {
                 long before = fetches(network);
                 assertThat(TestClient.of(network.node(reader)).get(path).bytes()).isEqualTo(data);
