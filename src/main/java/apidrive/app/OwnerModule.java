@@ -2,6 +2,7 @@ package apidrive.app;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import apidrive.api.admin.drive.OutsideDataResource;
 import apidrive.api.admin.drive.StrangerResource;
@@ -24,6 +25,7 @@ import apidrive.object.owner.OverQuotaJob;
 import apidrive.object.owner.OwnerCountJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.OwnerUsage;
+import apidrive.object.owner.PeerUploads;
 import apidrive.object.owner.StrangersShare;
 
 /** The part of a node that limits what accounts and addresses store outside private spaces. */
@@ -54,7 +56,8 @@ final class OwnerModule {
         this.deleted =
                 new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network, network::ifComplete);
         this.overQuota = new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, network);
-        this.limits = new OwnerLimits(share, leases, usage, deleted, overQuota, isDirectoryUp);
+        this.limits = new OwnerLimits(share, leases, new PeerUploads(membership.view(), membership.client()), usage,
+                deleted, overQuota, isDirectoryUp);
         this.accessChecks = new AccessCheckJob(isDirectoryUp);
     }
 
@@ -67,7 +70,7 @@ final class OwnerModule {
     }
 
     List<PeerRoute> routes() {
-        return leases.routes();
+        return Stream.concat(leases.routes().stream(), limits.routes().stream()).toList();
     }
 
     List<Object> resources(Directory directory) {

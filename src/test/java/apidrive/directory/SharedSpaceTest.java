@@ -61,7 +61,8 @@ class SharedSpaceTest {
     private long capacity = 1L << 40;
     private final Directory directory = new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO,
             () -> { }, new ChangeLimits(new OwnerLimits(new StrangersShare(Optional.of(10), () -> true, any -> false,
-                    () -> capacity), null, new OwnerUsage(runner), null, null, () -> true)), () -> Long.MAX_VALUE);
+                    () -> capacity), null, null, new OwnerUsage(runner), null, null, () -> true)),
+            () -> Long.MAX_VALUE);
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);
 

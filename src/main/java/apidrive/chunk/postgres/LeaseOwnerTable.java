@@ -50,6 +50,10 @@ public final class LeaseOwnerTable {
         public Count plus(Count other) {
             return new Count(chunks + other.chunks, bytes + other.bytes);
         }
+
+        public Count max(Count other) {
+            return new Count(Math.max(chunks, other.chunks), Math.max(bytes, other.bytes));
+        }
     }
 
     private final Database database;

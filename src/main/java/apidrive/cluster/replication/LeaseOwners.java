@@ -82,24 +82,29 @@ public final class LeaseOwners {
 
     /**
      * Returns the chunks of each owner by its id, and those of {@link Owner#STRANGERS}: the copies on the nodes that
-     * answer, divided by the default number of copies. So a chunk with more copies counts more.
+     * answer, divided by the default number of copies. So a chunk with more copies counts more. The result is at
+     * least the count of each node, because a client can choose chunks whose only copies all go to one node.
      */
     public Map<String, LeaseOwnerTable.Count> count() {
         List<CompletableFuture<Optional<Document>>> calls = peers().stream()
                 .map(peer -> call(peer, COUNT, new Document(), COUNT_TIMEOUT)
                         .handle((answer, failure) -> Optional.ofNullable(answer))).toList();
         Map<String, LeaseOwnerTable.Count> sums = new HashMap<>(table.count(MAX_OWNERS));
+        Map<String, LeaseOwnerTable.Count> largest = new HashMap<>(sums);
         List<Document> answers = calls.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
         for (Document answer : answers) {
             for (Object item : answer.get("Owners", List.class).orElse(List.of())) {
                 Document owner = (Document) item;
-                sums.merge(owner.text("Id").orElseThrow(), new LeaseOwnerTable.Count(
-                        owner.number("Chunks").orElseThrow(), owner.number("Bytes").orElseThrow()),
-                        LeaseOwnerTable.Count::plus);
+                String id = owner.text("Id").orElseThrow();
+                LeaseOwnerTable.Count count = new LeaseOwnerTable.Count(owner.number("Chunks").orElseThrow(),
+                        owner.number("Bytes").orElseThrow());
+                sums.merge(id, count, LeaseOwnerTable.Count::plus);
+                largest.merge(id, count, LeaseOwnerTable.Count::max);
             }
         }
         int each = Math.min(copies, 1 + answers.size());
-        sums.replaceAll((id, sum) -> new LeaseOwnerTable.Count((sum.chunks() + each - 1) / each, sum.bytes() / each));
+        sums.replaceAll((id, sum) -> new LeaseOwnerTable.Count((sum.chunks() + each - 1) / each, sum.bytes() / each)
+                .max(largest.get(id)));
         return sums;
     }
 

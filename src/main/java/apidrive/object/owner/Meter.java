@@ -30,6 +30,11 @@ final class Meter {
         return leased(id) + running.getOrDefault(id, 0L);
     }
 
+    /** Returns the bytes that are being sent, by id. */
+    synchronized Map<String, Long> running() {
+        return Map.copyOf(running);
+    }
+
     /** Whether {@link #leased} is an estimate, which counts a chunk twice if it was stored twice. */
     synchronized boolean hasUncounted(Owner owner) {
         return uncounted.containsKey(owner.id());

@@ -1,12 +1,17 @@
 package apidrive.object.owner;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -15,6 +20,7 @@ import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.LeaseOwnerTable;
 import apidrive.cluster.replication.LeaseOwners;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
@@ -22,8 +28,8 @@ import apidrive.common.wire.ChunkId;
 import com.google.common.primitives.Longs;
 
 /**
- * Decides whether an owner may store more outside private spaces. Each refusal is QUOTA_EXCEEDED, with advice for the
- * client. Thread-safe.
+ * Decides whether an owner may store more outside private spaces. A refusal is QUOTA_EXCEEDED, with advice for the
+ * client, or BUSY if waiting may help. Thread-safe.
  */
 public final class OwnerLimits {
     /** The bytes that one owner's rows may take in the directory: a quarter of what a public space may have. */
@@ -34,9 +40,16 @@ public final class OwnerLimits {
     private static final long RUNNING_TOLERANCE = 16 << 20;
     /** What a file takes beyond its size: the rows of its root and of its last leaf. */
     private static final long CHUNK_ROW_BYTES = 2 * Slots.room(0);
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    private interface Limit {
+        /** {@code metered} returns the bytes of an id that are not in the directory. */
+        Optional<ProblemException> refusal(Function<String, Long> metered);
+    }
 
     private final StrangersShare share;
     private final LeaseOwners leases;
+    private final PeerUploads peers;
     private final DeletedDataJob deleted;
     private final OverQuotaJob overQuota;
     private final Balances balances;
@@ -44,13 +57,19 @@ public final class OwnerLimits {
     private final AtomicBoolean wasAsked = new AtomicBoolean();
     private final Object counting = new Object();
 
-    public OwnerLimits(StrangersShare share, LeaseOwners leases, OwnerUsage usage, DeletedDataJob deleted,
-            OverQuotaJob overQuota, BooleanSupplier isDirectoryUp) {
+    public OwnerLimits(StrangersShare share, LeaseOwners leases, PeerUploads peers, OwnerUsage usage,
+            DeletedDataJob deleted, OverQuotaJob overQuota, BooleanSupplier isDirectoryUp) {
         this.share = share;
         this.leases = leases;
+        this.peers = peers;
         this.deleted = deleted;
         this.overQuota = overQuota;
         this.balances = new Balances(usage, isDirectoryUp);
+    }
+
+    /** The routes through which peers learn of the uploads that run on this node. */
+    public List<PeerRoute> routes() {
+        return peers.routes(meter::running);
     }
 
     /**
@@ -87,15 +106,16 @@ public final class OwnerLimits {
         overQuota.admit(space, client, CHUNK_ROW_BYTES);  // also for an empty upload, which gets a chunk
         Owner both = Owner.of(space.id() + "/" + group);
         boolean hasQuota = room != Long.MAX_VALUE;
+        AtomicLong limit = new AtomicLong(room);
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
                 deleted.requireAllowed(client);
                 deleted.requireAllowed(space);
                 overQuota.admit(space, client, bytes);
-                if (hasQuota && !tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
-                    throw QUOTA_EXCEEDED.because("the running uploads together do not fit into the quota; delete "
-                            + "files, or ask an administrator for more space");
+                if (hasQuota) {
+                    begin(both, bytes, metered -> runningRefusal(metered.apply(both.id()) + bytes, limit.get()),
+                            () -> limit.set(Math.max(room, quota.get())));
                 }
                 overQuota.addRunning(space, bytes);
             }
@@ -106,10 +126,6 @@ public final class OwnerLimits {
                 if (hasQuota) {
                     meter.end(both, bytes, false);
                 }
-            }
-
-            private boolean tryBegin(long bytes, long limit) {
-                return meter.tryBegin(both, bytes, () -> meter.used(both.id()) + bytes - RUNNING_TOLERANCE <= limit);
             }
         }));
     }
@@ -139,7 +155,7 @@ public final class OwnerLimits {
             public void add(long bytes) {
                 deleted.requireAllowed(owner);  // again: a client can have many uploads admitted before it sends
                 overQuota.admit(owner, owner, bytes);
-                begin(owner, bytes, this::refresh);
+                begin(owner, bytes, metered -> refusal(owner, bytes, metered), this::refresh);
             }
 
             @Override
@@ -167,11 +183,11 @@ public final class OwnerLimits {
             balances.readIfStale(owner);
         }
         long bytes = leases.bytesOfChunk(writeConcern.copies());
-        if (refusal(owner, bytes, meter::used).isPresent() && leases.has(owner, id, writeConcern.copies())) {
+        if (refusal(owner, bytes, this::metered).isPresent() && leases.has(owner, id, writeConcern.copies())) {
             return () -> { };
         }
         overQuota.admit(owner, owner, bytes);
-        begin(owner, bytes, () -> {
+        begin(owner, bytes, metered -> refusal(owner, bytes, metered), () -> {
             synchronized (counting) {
                 if (meter.hasUncounted(owner)) {
                     meter.count(leases::count);
@@ -262,15 +278,30 @@ public final class OwnerLimits {
         return Longs.constrainToRange(allowed.orElse(MAX_ROW_BYTES), MIN_ROW_BYTES, MAX_ROW_BYTES);
     }
 
-    /** Counts bytes that are being sent. {@code update} runs before a refusal, which may rest on old numbers. */
-    private void begin(Owner owner, long bytes, Runnable update) {
-        BooleanSupplier fits = () -> refusal(owner, bytes, meter::used).isEmpty();
-        if (!meter.tryBegin(owner, bytes, fits)) {
-            update.run();
-            while (!meter.tryBegin(owner, bytes, fits)) {
-                require(refusal(owner, bytes, meter::used));
+    /**
+     * Counts bytes that are being sent. {@code update} runs before a refusal, which may rest on old numbers. If only
+     * uploads on other nodes are in the way, throws BUSY: they may have just committed, or be about to time out.
+     */
+    private void begin(Owner owner, long bytes, Limit limit, Runnable update) {
+        BooleanSupplier fits = () -> limit.refusal(this::metered).isEmpty();
+        peers.poll();
+        if (meter.tryBegin(owner, bytes, fits)) {
+            return;
+        }
+        update.run();
+        Set<String> ids = owner.isStranger() ? Set.of(owner.id(), Owner.STRANGERS) : Set.of(owner.id());
+        while (!meter.tryBegin(owner, bytes, fits)) {
+            require(limit.refusal(meter::used));
+            if (peers.confirm(ids) && !fits.getAsBoolean()) {
+                throw BUSY.because("running or interrupted uploads on other servers take the room for this one; try "
+                        + "again when they have ended", RETRY);
             }
         }
+    }
+
+    /** Returns the bytes of the leased chunks of an id, and those that it is sending to any node. */
+    private long metered(String id) {
+        return meter.used(id) + peers.bytes(id);
     }
 
     private Optional<ProblemException> refusal(Owner owner, long bytes, Function<String, Long> metered) {
@@ -289,6 +320,12 @@ public final class OwnerLimits {
                         + "than its size; sign in, or delete files and empty the trash"))
                 .or(() -> share.ofAll().filter(limit -> ofAll > limit).map(limit -> QUOTA_EXCEEDED.because(
                         "clients that have not signed in have used up their share of this drive; sign in")));
+    }
+
+    private static Optional<ProblemException> runningRefusal(long running, long limit) {
+        return running - RUNNING_TOLERANCE <= limit ? Optional.empty() : Optional.of(QUOTA_EXCEEDED.because(
+                "the running uploads together do not fit into the quota; delete files, or ask an administrator for "
+                        + "more space"));
     }
 
     private static ProblemException overQuota() {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
@@ -386,7 +387,8 @@ class DeletedDataTest {
     @Test
     void the_running_uploads_of_all_addresses_share_the_quota_of_a_space_and_do_not_block_its_owner() {
         DeletedDataJob job = jobOfFullDrive(new Database(node.directory().runner()));
-        OwnerLimits limits = new OwnerLimits(null, null, null, job, new OverQuotaJob(null, null, null), () -> true);
+        OwnerLimits limits = new OwnerLimits(null, null, new PeerUploads(new SmallNetwork(), null), null, job,
+                new OverQuotaJob(null, null, null), () -> true);
         long quota = 100 * MIB;
         Consumer<Owner> upload =
                 client -> limits.reserveIn(Owner.ofSpace("inbox"), client, quota, () -> quota).add(quota);

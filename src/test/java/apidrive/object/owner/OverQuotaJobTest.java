@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.owner.Owner;
 import apidrive.directory.RowsOnly;
@@ -22,8 +23,8 @@ class OverQuotaJobTest extends RowsOnly {
     private final OverQuotaJob job = new OverQuotaJob(runner, () -> true, () -> capacity);
     private final OwnerLimits limits = new OwnerLimits(
             new StrangersShare(Optional.of(10), () -> true, any -> false, () -> 1_000 * MB), null,
-            new OwnerUsage(runner), new DeletedDataJob(runner, () -> true, null, () -> capacity, Optional::empty), job,
-            () -> true);
+            new PeerUploads(new SmallNetwork(), null), new OwnerUsage(runner),
+            new DeletedDataJob(runner, () -> true, null, () -> capacity, Optional::empty), job, () -> true);
 
     @BeforeEach
     void setQuotas() {
