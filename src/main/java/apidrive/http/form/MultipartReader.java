@@ -85,7 +85,7 @@ final class MultipartReader {
     private static FilePart readVariant(String delimiter, String start, InputStream in, Document fields)
             throws IOException {
         Matcher field = Pattern.compile("\\G" + delimiter
-                + "(?i:Content-Disposition):.*name=\"?(\\w+)\"?\\R\\R(.*)\\R+"
+                + "(?i:Content-Disposition):.*name=\"?(\\w++)\"?\r?\n\r?\n(.*+)[\r\n]++"
                 + "(?=" + delimiter + ")").matcher(start);
         int end = 0;
         while (field.find()) {

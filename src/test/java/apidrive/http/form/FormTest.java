@@ -113,6 +113,16 @@ class FormTest {
     }
 
     @Test
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void form_feeds_in_the_variant_are_no_line_breaks_and_cost_little() throws IOException {
+        String body = "B\nContent-Disposition:" + "name=a\f\f".repeat(170) + "\f".repeat(2_700);
+
+        for (int round = 0; round < 20; round++) {
+            assertThat(read("multipart/form-data; boundary=B", body).text("a")).isEmpty();
+        }
+    }
+
+    @Test
     void refuses_thousands_of_tiny_fields_or_values() throws IOException {
         assertThat(read("application/json", "{\"a\": 3, \"b\": [" + "{},".repeat(1_000) + "0]}").text("a"))
                 .contains("3");
