@@ -139,7 +139,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public void shareProcessors() {
-        if (turn.isSliceUsed() && Client.current().isPresent() && !Thread.holdsLock(this) && mayBlock()) {
+        if (turn.needsNext(this) && Client.current().isPresent() && !Thread.holdsLock(this) && mayBlock()) {
             turn.awaitNext(this);
         }
     }

@@ -150,13 +150,12 @@ final class RequestBody extends ServletInputStream implements ReadListener {
                 return count;
             }
         }
-        while (awaitBytes()) {
-            int count = receive(into, offset, length);
-            if (count > 0) {
-                return count;
-            }
+        int count = 0;
+        while (count == 0 && awaitBytes()) {
+            count = receive(into, offset, length);
         }
-        return -1;
+        exchange.shareProcessors();  // a wait has ended the turn
+        return count > 0 ? count : -1;
     }
 
     @Override

@@ -56,8 +56,9 @@ public final class SlowClientFilter implements Filter {
     /** {@code rows} returns the row that chooses the threads of a request, and must not wait. */
     public SlowClientFilter(NodeConfig config, ClientAddresses addresses, Function<HttpServletRequest, Route> rows) {
         this.rows = rows;
+        ProcessorUsage usage = new ProcessorUsage(Runtime.getRuntime().availableProcessors(), System::nanoTime);
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
-                new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory()), discarder,
+                new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory(), usage), discarder,
                 ConcurrentHashMap.newKeySet(),
                 new BufferGrowth(LoadShedder.MAX_IDLE_BYTES / 4, timer, this::enforceLimits));
         this.shedder = new LoadShedder(shared);

@@ -13,7 +13,8 @@ import apidrive.common.job.Threads;
 /**
  * A request's place among the few of its client that may use the processors at a time. A route begins in a turn, and
  * gives it up before a long wait. A route that computes for long needs a further turn for each time slice. Those are
- * far fewer, because each keeps a processor busy. Thread-safe.
+ * far fewer, because each keeps a processor busy. While its address {@linkplain ProcessorUsage#mustYield must yield},
+ * a route also needs a further turn to begin, and after each wait. Thread-safe.
  */
 final class Turn {
     /** Of processor time. Small requests never use that much. */
@@ -28,12 +29,14 @@ final class Turn {
     private volatile long expiresAt;
     // Only the route's thread uses these.
     private FairQueue furtherTurns;
+    private ProcessorUsage usage;
     private long processorTimeAtBegin;
     private long checkedAt;
 
     /** Call this on the route's thread. */
-    void begin(FairQueue.Ticket first, FairQueue further) {
+    void begin(FairQueue.Ticket first, FairQueue further, ProcessorUsage processors) {
         furtherTurns = further;
+        usage = processors;
         thread = Thread.currentThread();
         hold(first, FIRST_LENGTH);
     }
@@ -50,17 +53,22 @@ final class Turn {
         }
     }
 
-    /** Whether this is the route's thread, and it has used up its time slice. */
-    boolean isSliceUsed() {
-        if (thread != Thread.currentThread() || System.nanoTime() - checkedAt < SLICE_NANOS) {
-            return false;  // reading the processor time costs a system call
-        }
-        checkedAt = System.nanoTime();
-        return THREADS.getCurrentThreadCpuTime() - processorTimeAtBegin >= SLICE_NANOS;
+    /** Whether this is the route's thread, and it needs a further turn to go on. */
+    boolean needsNext(Client client) {
+        return thread == Thread.currentThread()
+                && (isSliceUsed() || ticket.get() == null && usage.mustYield(client.address()));
+    }
+
+    /** Counts the processor time of the current slice against the client. Call this on the route's thread. */
+    void charge(Client client) {
+        long total = THREADS.getCurrentThreadCpuTime();
+        usage.charge(client.address(), total - processorTimeAtBegin);
+        processorTimeAtBegin = total;
     }
 
     /** Waits behind the client's other requests for a further turn, or until the client is gone. */
     void awaitNext(Client client) {
+        charge(client);
         end();
         FairQueue.Ticket next = furtherTurns.enter(Optional.of(client));
         if (next.awaitWhile(() -> !client.isGone())) {
@@ -68,6 +76,14 @@ final class Turn {
         } else {
             next.release();
         }
+    }
+
+    private boolean isSliceUsed() {
+        if (System.nanoTime() - checkedAt < SLICE_NANOS) {
+            return false;  // reading the processor time costs a system call
+        }
+        checkedAt = System.nanoTime();
+        return THREADS.getCurrentThreadCpuTime() - processorTimeAtBegin >= SLICE_NANOS;
     }
 
     private void hold(FairQueue.Ticket admitted, Duration length) {

@@ -78,13 +78,14 @@ final class Workers {
     private final FairQueue restricted = new FairQueue(RESTRICTED_THREADS, FairQueue.UNLIMITED);
     private final Set<String> restrictedAddresses = Collections.newSetFromMap(Caffeine.newBuilder()
             .expireAfterWrite(RESTRICTED_TIME).executor(Runnable::run).<String, Boolean>build().asMap());
-    private final Map<Threads, FairQueue> turns = Stream.of(Threads.values())
-            .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(TURNS)));
-    private final FairQueue furtherTurns = FairQueue.perAddress(FURTHER_TURNS);
+    private final Map<Threads, FairQueue> turns = queueForEachGroup(TURNS);
+    private final Map<Threads, FairQueue> furtherTurns = queueForEachGroup(FURTHER_TURNS);
+    private final ProcessorUsage usage;
 
     /** {@code threads} must start each task at once. */
-    Workers(Executor threads, NodeConfig.Objects limits, long heapBytes) {
+    Workers(Executor threads, NodeConfig.Objects limits, long heapBytes, ProcessorUsage usage) {
         this.threads = threads;
+        this.usage = usage;
         this.uploads = new FairQueue(limits.uploads() + WITH_BODY.threads(heapBytes), FairQueue.UNLIMITED);
         this.others = new FairQueue(limits.downloads() + WITHOUT_BODY.threads(heapBytes), FairQueue.UNLIMITED);
     }
@@ -135,23 +136,38 @@ final class Workers {
     }
 
     private boolean runIfTurnIsFree(Task exchange, Threads group) {
-        FairQueue.Ticket turn = turns.get(group).enter(Optional.of(exchange));
+        FairQueue.Ticket turn =
+                (usage.mustYield(exchange.address()) ? furtherTurns : turns).get(group).enter(Optional.of(exchange));
         if (!turn.admitted().isDone()) {
             turn.release();
             return false;
         }
-        work(exchange, false, turn);
+        work(exchange, group, false, turn);
         return true;
     }
 
     private void enqueue(Task exchange, Threads group, FairQueue queue) {
-        enter(exchange, queue, place -> enter(exchange, turns.get(group), turn -> threads.execute(() -> {
+        enter(exchange, queue, place -> takeTurn(exchange, group, turn -> threads.execute(() -> {
             try {
-                work(exchange, true, turn);
+                work(exchange, group, true, turn);
             } finally {
                 place.release();
             }
         })));
+    }
+
+    /** Decides only after the wait, so that a flood that is queued already yields at once. */
+    private void takeTurn(Task exchange, Threads group, Consumer<FairQueue.Ticket> whenAdmitted) {
+        enter(exchange, turns.get(group), first -> {
+            if (usage.mustYield(exchange.address())) {
+                enter(exchange, furtherTurns.get(group), further -> {
+                    first.release();
+                    whenAdmitted.accept(further);
+                });
+            } else {
+                whenAdmitted.accept(first);
+            }
+        });
     }
 
     private void enter(Task exchange, FairQueue queue, Consumer<FairQueue.Ticket> whenAdmitted) {
@@ -160,14 +176,23 @@ final class Workers {
         ticket.admitted().thenRun(() -> whenAdmitted.accept(ticket));
     }
 
-    private void work(Task exchange, boolean isWorker, FairQueue.Ticket turn) {
-        exchange.turn().begin(turn, furtherTurns);
+    private void work(Task exchange, Threads group, boolean isWorker, FairQueue.Ticket turn) {
+        if (group != Threads.HEALTH && group != Threads.PEER) {  // these also arrive on an unused drive
+            usage.noteActive(exchange.address());
+        }
+        exchange.turn().begin(turn, furtherTurns.get(group), usage);
         Client.CURRENT.set(exchange);
         try {
             exchange.runRoute(isWorker);
         } finally {
+            Client.current().ifPresent(exchange.turn()::charge);  // empty for an authenticated peer
             Client.CURRENT.remove();
             exchange.endTurn();
         }
+    }
+
+    private static Map<Threads, FairQueue> queueForEachGroup(int places) {
+        return Stream.of(Threads.values())
+                .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(places)));
     }
 }

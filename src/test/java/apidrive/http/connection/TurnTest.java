@@ -3,6 +3,7 @@ package apidrive.http.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,6 +15,7 @@ class TurnTest {
     private final FixedClient client = new FixedClient("a", "");
     private final FairQueue first = new FairQueue(1, FairQueue.UNLIMITED);
     private final FairQueue further = new FairQueue(1, FairQueue.UNLIMITED);
+    private final ProcessorUsage usage = new ProcessorUsage(2, () -> 0);
 
     @Test
     void a_route_that_has_used_its_time_slice_waits_for_a_further_turn() {
@@ -29,11 +31,25 @@ class TurnTest {
         assertThat(further.running()).isOne();
     }
 
+    @Test
+    void a_route_that_must_yield_needs_a_further_turn_after_a_wait() {
+        usage.charge("a", Duration.ofSeconds(1).toNanos());
+        usage.noteActive("b");
+        Turn turn = new Turn();
+        turn.begin(first.enter(Optional.of(client)), further, usage);
+
+        boolean needsOneBefore = turn.needsNext(client);
+        turn.end();
+
+        assertThat(turn.needsNext(client)).isTrue();
+        assertThat(needsOneBefore).isFalse();
+    }
+
     private void computeOneSlice() {
         Turn turn = new Turn();
-        turn.begin(first.enter(Optional.of(client)), further);
+        turn.begin(first.enter(Optional.of(client)), further, usage);
         for (int round = 0; round < 1_000_000_000; round++) {
-            if (turn.isSliceUsed()) {
+            if (turn.needsNext(client)) {
                 turn.awaitNext(client);
                 return;
             }

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.Client;
@@ -23,8 +25,9 @@ class WorkersTest {
     private static final long HEAP_BYTES = 512 << 20;
 
     private final List<Runnable> started = new ArrayList<>();
-    private final Workers workers =
-            new Workers(started::add, new NodeConfig.Objects(1, 32, 10_000, Duration.ZERO), HEAP_BYTES);
+    private final AtomicLong nanoTime = new AtomicLong();
+    private final ProcessorUsage usage = new ProcessorUsage(2, nanoTime::get);
+    private final Workers workers = newWorkers(started::add, 10_000);
     private final List<Request> flood = Stream.generate(() -> new Request("a")).limit(1_000).toList();
     private int turns;
 
@@ -87,7 +90,7 @@ class WorkersTest {
 
     @Test
     void a_restricted_address_gets_eight_threads() {
-        Workers idle = new Workers(started::add, new NodeConfig.Objects(1, 32, 64, Duration.ZERO), HEAP_BYTES);
+        Workers idle = newWorkers(started::add, 64);
         idle.restrict("a");
 
         flood.forEach(request -> idle.run(request, Threads.CLIENT, 0, false, true));
@@ -100,6 +103,46 @@ class WorkersTest {
         started.get(0).run();
 
         assertThat(started).hasSize(turns + 1);
+    }
+
+    @Test
+    void a_heavy_address_has_few_turns_only_while_another_client_is_active() {
+        usage.charge("a", Duration.ofSeconds(10).toNanos());
+        workers.run(new Request("monitor"), Threads.HEALTH, 0, false, true);
+        assertThat(runStarted()).isEqualTo(turns);
+
+        workers.run(new Request("b"), Threads.CHUNK, 0, false, true);
+        assertThat(runStarted()).isEqualTo(2 * Runtime.getRuntime().availableProcessors());
+
+        nanoTime.addAndGet(Duration.ofSeconds(6).toNanos());
+        for (int round = 0; round < 8 && started.size() < turns; round++) {
+            runStarted();
+        }
+        assertThat(started).hasSizeGreaterThanOrEqualTo(turns);
+    }
+
+    @Test
+    void two_heavy_addresses_do_not_yield_to_each_other() {
+        usage.charge("a", Duration.ofSeconds(3).toNanos());
+        usage.charge("b", Duration.ofSeconds(2).toNanos());
+
+        workers.run(new Request("b"), Threads.CHUNK, 0, false, true);
+
+        assertThat(runStarted()).isEqualTo(turns);
+    }
+
+    @Test
+    void a_route_counts_against_its_address_unless_it_serves_a_peer() {
+        for (String address : List.of("peer", "stranger")) {
+            usage.charge(address, 599_999_999);  // just under a tenth of two processors for three seconds
+        }
+
+        workers.run(new Request("peer", Client::exemptCurrent), Threads.PEER, 0, false, true);
+        workers.run(new Request("stranger"), Threads.PEER, 0, false, true);
+        usage.noteActive("b");
+
+        assertThat(usage.mustYield("peer")).isFalse();
+        assertThat(usage.mustYield("stranger")).isTrue();
     }
 
     @Test
@@ -138,9 +181,21 @@ class WorkersTest {
         assertThat(countWaitingRoutes(65_536)).isEqualTo(42);  // of 32 for uploads and 32 more
     }
 
+    private Workers newWorkers(Executor threads, int downloads) {
+        return new Workers(threads, new NodeConfig.Objects(1, 32, downloads, Duration.ZERO), HEAP_BYTES, usage);
+    }
+
+    /** Runs the routes that have started, and returns how many have started instead. */
+    private int runStarted() {
+        List<Runnable> running = List.copyOf(started);
+        started.clear();
+        running.forEach(Runnable::run);
+        return started.size();
+    }
+
     /** Each route gives up its turn, and stays on the stack while the next request arrives. */
-    private static int countWaitingRoutes(int bodyBytes) {
-        Workers workers = new Workers(Runnable::run, new NodeConfig.Objects(1, 32, 64, Duration.ZERO), HEAP_BYTES);
+    private int countWaitingRoutes(int bodyBytes) {
+        Workers workers = newWorkers(Runnable::run, 64);
         AtomicInteger waiting = new AtomicInteger();
         AtomicBoolean isFull = new AtomicBoolean();
         Runnable[] route = new Runnable[1];
