@@ -3,8 +3,6 @@ package apidrive.object;
 import static apidrive.common.problem.Problem.CHUNK_UNAVAILABLE;
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.net.URI;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,10 +13,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 import apidrive.chunk.postgres.ObjectTable;
 import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.replication.replica.DocumentRpc;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.tree.ObjectDigests;
@@ -26,7 +24,6 @@ import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 
 /**
@@ -34,11 +31,12 @@ import apidrive.common.wire.NodeId;
  * deletes objects there. Thread-safe.
  */
 public final class ObjectPeers {
-    private static final String FIND = "/api/peer/find-object";
-    private static final String DELETE = "/api/peer/delete-object";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final int MAX_BYTES = 8_192;  // of a call or an answer
+    private static final DocumentRpc FIND = new DocumentRpc("/api/peer/find-object", TIMEOUT, MAX_BYTES, MAX_BYTES);
+    private static final DocumentRpc DELETE =
+            new DocumentRpc("/api/peer/delete-object", TIMEOUT, MAX_BYTES, MAX_BYTES);
 
     private final ObjectTable table;
     private final ObjectPins pins;
@@ -57,7 +55,7 @@ public final class ObjectPeers {
 
     /** The routes that peers call. A peer deletes only with an uploader's proof, and never in a closed network. */
     public List<PeerRoute> routes() {
-        PeerRoute find = route(FIND, body -> {
+        PeerRoute find = FIND.route(body -> {
             String text = body.text("Object").orElse("");
             Optional<ChunkId> root = ChunkId.parse(text);
             Optional<StoredObject> found = root.isPresent()
@@ -65,7 +63,7 @@ public final class ObjectPeers {
                     : ObjectDigests.parseHash(text).flatMap(table::find);
             return found.map(ObjectDocument::of).orElseGet(Document::new);
         });
-        PeerRoute delete = route(DELETE, body -> {
+        PeerRoute delete = DELETE.route(body -> {
             ChunkId root = body.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
             List<?> proofs = body.get("Uploaders", List.class).orElse(List.of());
             ObjectPins.Selection selected = new ObjectPins.Selection(root, false,
@@ -166,13 +164,8 @@ public final class ObjectPeers {
         });
     }
 
-    private CompletableFuture<Document> call(NodeId node, String path, Document body) {
-        Optional<URI> url = cluster.url(node);
-        if (url.isEmpty()) {
-            return CompletableFuture.failedFuture(new IllegalStateException("the server has left"));
-        }
-        List<ByteBuffer> request = List.of(ByteBuffer.wrap(Format.BSON.write(body)));
-        return client.send(node, url.get(), path, request, TIMEOUT, MAX_BYTES).thenApply(Format.BSON::readDocument);
+    private CompletableFuture<Document> call(NodeId node, DocumentRpc rpc, Document body) {
+        return rpc.send(client, cluster, node, body);
     }
 
     private static <T> T await(CompletableFuture<T> answer) {
@@ -184,10 +177,5 @@ public final class ObjectPeers {
             Thread.currentThread().interrupt();
             throw CHUNK_UNAVAILABLE.because("this node is stopping", RETRY, e);
         }
-    }
-
-    private static PeerRoute route(String path, Function<Document, Document> answer) {
-        return new PeerRoute.Of(path, MAX_BYTES, true, (sender, body) ->
-                List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body))))));
     }
 }

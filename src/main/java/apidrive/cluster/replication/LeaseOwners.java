@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.TOO_FEW_SERVERS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import apidrive.cluster.release.DirectoryEpochs;
 import apidrive.cluster.release.DirectorySignature;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.replication.replica.DocumentRpc;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.owner.Owner;
@@ -26,7 +26,6 @@ import apidrive.common.owner.Strangers;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 
 /**
@@ -34,14 +33,14 @@ import apidrive.common.wire.NodeId;
  * open network both apply to this node alone. Thread-safe.
  */
 public final class LeaseOwners {
-    private static final String COUNT = "/api/peer/count-leases";
-    private static final String REMOVE = "/api/peer/remove-leases";
     /** Owners in the count of one node. A smaller owner has less than a ten-thousandth of the node's slots. */
     private static final int MAX_OWNERS = 10_000;
     private static final int MAX_ANSWER_BYTES = 2 << 20;
     private static final int MAX_CALL_BYTES = 1_024;
-    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration REMOVE_TIMEOUT = Duration.ofSeconds(30);
+    private static final DocumentRpc COUNT =
+            new DocumentRpc("/api/peer/count-leases", Duration.ofSeconds(10), MAX_CALL_BYTES, MAX_ANSWER_BYTES);
+    private static final DocumentRpc REMOVE =
+            new DocumentRpc("/api/peer/remove-leases", Duration.ofSeconds(30), MAX_CALL_BYTES, MAX_ANSWER_BYTES);
 
     private final LeaseOwnerTable table;
     private final ClusterView network;
@@ -62,7 +61,7 @@ public final class LeaseOwners {
     /** The routes that peers call. A removal needs the directory's signature, which names the receiver. */
     public List<PeerRoute> routes() {
         return !network.isClosed() ? List.of()
-                : List.of(route(COUNT, call -> countHere()), route(REMOVE, this::removeHere));
+                : List.of(COUNT.route(call -> countHere()), REMOVE.route(this::removeHere));
     }
 
     /** Whether this node has a copy of the chunk that counts against the owner, with all requested copies. */
@@ -87,7 +86,7 @@ public final class LeaseOwners {
      */
     public Map<String, LeaseOwnerTable.Count> count() {
         List<CompletableFuture<Optional<Document>>> calls = peers().stream()
-                .map(peer -> call(peer, COUNT, new Document(), COUNT_TIMEOUT)
+                .map(peer -> COUNT.send(client, network, peer, new Document())
                         .handle((answer, failure) -> Optional.ofNullable(answer))).toList();
         Map<String, LeaseOwnerTable.Count> sums = new HashMap<>(table.count(MAX_OWNERS));
         Map<String, LeaseOwnerTable.Count> largest = new HashMap<>(sums);
@@ -131,8 +130,9 @@ public final class LeaseOwners {
     private Optional<ChunkId> removeOn(NodeId peer, Strangers strangers, ChunkId after, DirectorySigner directory) {
         DirectorySignature signature = DirectorySignature.sign(directory, DirectorySignature.Purpose.LEASE_REMOVAL,
                 message(peer, strangers));
-        return call(peer, REMOVE, new Document().with("First", strangers.first()).with("Last", strangers.last())
-                .with("After", after).with("Signature", signature.encoded()), REMOVE_TIMEOUT).join().id("Next");
+        Document request = new Document().with("First", strangers.first()).with("Last", strangers.last())
+                .with("After", after).with("Signature", signature.encoded());
+        return REMOVE.send(client, network, peer, request).join().id("Next");
     }
 
     private Document countHere() {
@@ -158,13 +158,6 @@ public final class LeaseOwners {
                 .toList();
     }
 
-    private CompletableFuture<Document> call(NodeId peer, String path, Document body, Duration timeout) {
-        return CompletableFuture.completedFuture(List.of(ByteBuffer.wrap(Format.BSON.write(body))))
-                .thenCompose(request ->
-                        client.send(peer, network.url(peer).orElseThrow(), path, request, timeout, MAX_ANSWER_BYTES))
-                .thenApply(Format.BSON::readDocument);
-    }
-
     private static void inBatches(Function<ChunkId, Optional<ChunkId>> batch) {
         Optional<ChunkId> after = Optional.of(ChunkId.LOWEST);
         while (after.isPresent()) {
@@ -174,10 +167,5 @@ public final class LeaseOwners {
 
     private static byte[] message(NodeId receiver, Strangers strangers) {
         return (receiver + "\n" + strangers.first() + "\n" + strangers.last()).getBytes(UTF_8);
-    }
-
-    private static PeerRoute route(String path, Function<Document, Document> answer) {
-        return new PeerRoute.Of(path, MAX_CALL_BYTES, true, (sender, body) ->
-                List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body))))));
     }
 }

@@ -67,7 +67,7 @@ public final class CopyReporter implements PeerRoute {
     /** Returns the report of this node or of a peer. Throws what {@link PeerClient#call} throws. */
     public CopyReport of(NodeId node) {
         return node.equals(network.self()) ? own() : CopyReport.unpack(
-                client.call(node, network.url(node).orElseThrow(), PATH, List.of(), TIMEOUT, CopyReport.MAX_BYTES));
+                client.call(node, network.requireUrl(node), PATH, List.of(), TIMEOUT, CopyReport.MAX_BYTES));
     }
 
     @Override

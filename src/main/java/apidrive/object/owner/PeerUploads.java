@@ -2,7 +2,6 @@ package apidrive.object.owner;
 
 import static apidrive.common.problem.Problem.BUSY;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,11 +14,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.replication.replica.DocumentRpc;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 
 /**
@@ -29,12 +28,11 @@ import apidrive.common.wire.NodeId;
  * Thread-safe.
  */
 public final class PeerUploads {
-    private static final String PATH = "/api/peer/running-uploads";
+    private static final DocumentRpc RUNNING =
+            new DocumentRpc("/api/peer/running-uploads", Duration.ofSeconds(5), 1_024, 512 << 10);
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long MIN_BYTES = 1 << 20;  // smaller uploads have usually ended when the answer arrives
     private static final int MAX_OWNERS = 1_000;  // in one answer, the largest first
-    private static final int MAX_ANSWER_BYTES = 512 << 10;
 
     private final ClusterView network;
     private final PeerClient client;
@@ -49,8 +47,7 @@ public final class PeerUploads {
 
     /** Returns the routes through which peers read {@code running}, this node's bytes by the id of their owner. */
     List<PeerRoute> routes(Supplier<Map<String, Long>> running) {
-        return !network.isClosed() ? List.of() : List.of(new PeerRoute.Of(PATH, 0, true,
-                (sender, body) -> List.of(ByteBuffer.wrap(encode(running.get())))));
+        return !network.isClosed() ? List.of() : List.of(RUNNING.route(request -> encode(running.get())));
     }
 
     /** Returns the bytes of an owner in the last answers, which can be of any age. */
@@ -83,15 +80,13 @@ public final class PeerUploads {
 
     /** All clients share one call to each peer. The future never fails. */
     private synchronized CompletableFuture<Void> ask(NodeId peer) {
-        return calls.compute(peer, (same, last) -> last != null && !last.isDone() ? last : call(peer)
-                .thenApply(PeerUploads::decode)
-                .exceptionally(e -> isSlow(e.getCause()) ? answers.getOrDefault(peer, Map.of()) : Map.of())
-                .thenAccept(answer -> answers.put(peer, answer)));
+        return calls.compute(peer, (same, last) -> last != null && !last.isDone() ? last : call(peer));
     }
 
-    private CompletableFuture<byte[]> call(NodeId peer) {
-        return CompletableFuture.completedFuture(network.url(peer))
-                .thenCompose(url -> client.send(peer, url.orElseThrow(), PATH, List.of(), TIMEOUT, MAX_ANSWER_BYTES));
+    private CompletableFuture<Void> call(NodeId peer) {
+        return RUNNING.send(client, network, peer, new Document()).thenApply(PeerUploads::decode)
+                .exceptionally(e -> isSlow(e.getCause()) ? answers.getOrDefault(peer, Map.of()) : Map.of())
+                .thenAccept(answer -> answers.put(peer, answer));
     }
 
     private static boolean isSlow(Throwable cause) {
@@ -99,15 +94,15 @@ public final class PeerUploads {
                 || BUSY.matches(cause);
     }
 
-    private static byte[] encode(Map<String, Long> running) {
-        return Format.BSON.write(new Document().with("Owners", running.entrySet().stream()
+    private static Document encode(Map<String, Long> running) {
+        return new Document().with("Owners", running.entrySet().stream()
                 .filter(owner -> owner.getValue() >= MIN_BYTES)
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).limit(MAX_OWNERS)
-                .map(owner -> new Document().with("Id", owner.getKey()).with("Bytes", owner.getValue())).toList()));
+                .map(owner -> new Document().with("Id", owner.getKey()).with("Bytes", owner.getValue())).toList());
     }
 
-    private static Map<String, Long> decode(byte[] answer) {
-        List<?> owners = Format.BSON.readDocument(answer).get("Owners", List.class).orElseThrow();
+    private static Map<String, Long> decode(Document answer) {
+        List<?> owners = answer.get("Owners", List.class).orElseThrow();
         return owners.stream().map(Document.class::cast).collect(Collectors.toMap(
                 owner -> owner.text("Id").orElseThrow(), owner -> owner.number("Bytes").orElseThrow()));
     }

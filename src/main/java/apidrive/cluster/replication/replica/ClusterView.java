@@ -1,5 +1,7 @@
 package apidrive.cluster.replication.replica;
 
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +48,11 @@ public interface ClusterView {
 
     /** Returns the URL of a node; empty if the node is unknown. */
     Optional<URI> url(NodeId node);
+
+    /** Returns the URL of a node. Throws NOT_FOUND if the node is unknown. */
+    default URI requireUrl(NodeId node) {
+        return url(node).orElseThrow(() -> NOT_FOUND.because("server " + node + " has left the network"));
+    }
 
     /** Returns the last known load of a node, from 0 (idle) to 1 (full); 0 if unknown. */
     double load(NodeId node);

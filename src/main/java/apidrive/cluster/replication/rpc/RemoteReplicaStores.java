@@ -1,9 +1,7 @@
 package apidrive.cluster.replication.rpc;
 
-import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.PEER_FAILED;
 
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -39,10 +37,6 @@ public final class RemoteReplicaStores implements ReplicaStores {
         return route == ReplicaRpc.RELEASE || route == ReplicaRpc.RELEASED ? SHORT_TIMEOUT : TIMEOUT;
     }
 
-    private URI url(NodeId node) {
-        return network.url(node).orElseThrow(() -> NOT_FOUND.because("server " + node + " has left the network"));
-    }
-
     private final class Calls implements RemoteReplicaStore.Call {
         private final NodeId node;
 
@@ -53,7 +47,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
         @Override
         public byte[] post(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             try {
-                return client.call(node, url(node), route.path(), body, timeout(route), maxBytes);
+                return client.call(node, network.requireUrl(node), route.path(), body, timeout(route), maxBytes);
             } catch (PeerFailure e) {
                 throw PEER_FAILED.because(e.getMessage(), e);
             }
@@ -62,7 +56,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
         @Override
         public CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             CompletableFuture<byte[]> answer = new CompletableFuture<>();
-            client.send(node, url(node), route.path(), body, timeout(route), maxBytes)
+            client.send(node, network.requireUrl(node), route.path(), body, timeout(route), maxBytes)
                     .whenComplete((bytes, failure) -> {
                 if (failure == null) {
                     answer.complete(bytes);
