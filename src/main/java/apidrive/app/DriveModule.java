@@ -141,7 +141,7 @@ final class DriveModule implements AutoCloseable {
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity =
-                new NetworkCapacity(network.membership(), storage.local().service(), config.network());
+                new NetworkCapacity(network.membership(), network.view(), storage.local().service(), config.network());
         this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, disk, capacity,
                 config.chunks().slots() * Chunk.MAX_BYTES);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,

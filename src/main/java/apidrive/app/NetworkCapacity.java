@@ -11,22 +11,21 @@ import java.util.stream.Stream;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
-import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
+import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.NodeId;
 
 /** Estimates the room for files from the slots of the reachable nodes. */
-record NetworkCapacity(Membership membership, ChunkService chunks, NodeConfig.Network settings)
+record NetworkCapacity(Membership membership, ClusterView view, ChunkService chunks, NodeConfig.Network settings)
         implements Supplier<Capacity> {
     /** While a node is unreachable, all slots count: the restart of a large one must not shrink the limits. */
     @Override
     public Capacity get() {
-        long accepting = members(membership).filter(member -> member.profile().offersRoom()).count();
-        int quorum = isComplete() ? (int) Math.min(settings.ack(), Math.max(1, accepting)) : 1;
+        int quorum = isComplete() ? Math.min(settings.ack(), view.size()) : 1;
         return Capacity.of(nodes(), settings.copies(), quorum);
     }
 
@@ -50,8 +49,7 @@ record NetworkCapacity(Membership membership, ChunkService chunks, NodeConfig.Ne
     }
 
     private boolean isComplete() {
-        return members(membership)
-                .allMatch(member -> member.reachable() || member.profile().declared() == AnnouncedState.LEFT);
+        return view.unreachable().isEmpty();
     }
 
     private Collection<Slots> nodes() {

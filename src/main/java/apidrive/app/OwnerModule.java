@@ -45,7 +45,8 @@ final class OwnerModule {
             ClientLimits clients) {
         int copies = context.config().network().copies();
         this.context = context;
-        this.network = new NetworkCapacity(membership.membership(), chunks, context.config().network());
+        this.network =
+                new NetworkCapacity(membership.membership(), membership.view(), chunks, context.config().network());
         this.capacity = context.config().chunks().slots() * Chunk.MAX_BYTES;
         this.leases = new LeaseOwners(new LeaseOwnerTable(context.database(), context.leaseClock(), chunks::evict),
                 membership.view(), membership.client(), context.epochs(), copies);
