@@ -125,17 +125,22 @@ public final class ProviderAccounts {
     }
 
     private void update(Provider provider, Person person, Optional<Instant> signInBeganAt) {
-        boolean losesGroup = database
-                .autocommit(connection -> Link.find(connection, provider.kind(), person.subject()))
-                .filter(link -> link.account().isPresent() && !person.groups().containsAll(link.person().groups()))
-                .isPresent();
-        inTransaction(losesGroup || isDemoted(provider, person), connection -> {
+        inTransaction(losesRights(provider, person), connection -> {
             ProviderRow row = lock(connection, provider, person, signInBeganAt);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
                 Follower follower = Follower.of(connection, row, null);
                 follower.follow(follower.store(person));
             }
             return null;
+        });
+    }
+
+    private boolean losesRights(Provider provider, Person person) {
+        return database.autocommit(connection -> {
+            Optional<Link> link = Link.find(connection, provider.kind(), person.subject());
+            return link.flatMap(Link::account).isPresent()
+                    && (!person.groups().containsAll(link.get().person().groups())
+                    || link.get().isDemotedBy(connection, provider.groups(), person.groups()));
         });
     }
 
