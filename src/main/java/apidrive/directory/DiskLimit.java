@@ -65,7 +65,7 @@ public final class DiskLimit {
     /** Throws NO_FREE_SLOT unless one copy, or one move to another space, may write so many bytes of rows now. */
     void requireRoomForBulk(long bytes) {
         if (bytes > MIN_BULK_BYTES && bytes > (room() - ROOM_FOR_JOBS) / DISK_BYTES_PER_BYTE) {
-            throw Disk.refusal("has too little room to copy or move so many files at once");
+            throw Disk.refusal("has too little room to copy or move so many files at once, so choose fewer");
         }
     }
 
