@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
@@ -201,13 +200,19 @@ class DocumentedCommandsIT {
 
     /** Stores a chunk whose replicas are all on other nodes, and returns its id. */
     private static String storeOnOtherNodes(TestNode node) {
-        return IntStream.range(0, 200).mapToObj(i -> TestClient.of(node).put("/api/drive/chunk?ack=all",
-                "a chunk " + i).document().text("Id").orElseThrow()).filter(id -> copies(node, id) == 0)
-                .findFirst().orElseThrow();
+        for (int attempt = 0; attempt < 200; attempt++) {
+            long fallbacks = TestNetwork.fallbackCopies(List.of(node));
+            String id = TestClient.of(node).put("/api/drive/chunk?ack=all", "a chunk " + attempt).document()
+                    .text("Id").orElseThrow();
+            if (copies(node, id) == 0 && TestNetwork.fallbackCopies(List.of(node)) == fallbacks) {
+                return id;
+            }
+        }
+        throw new AssertionError("each chunk has a copy on this node");
     }
 
     private static long copies(TestNode node, String id) {
-        return node.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + id + "'");
+        return node.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = ?::uuid", id);
     }
 
     /** The id of the one server that is dead by now. */

@@ -17,6 +17,7 @@ import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.member.RejectionReason;
 import apidrive.cluster.repair.RepairJobs;
+import apidrive.cluster.replication.write.ReplicatedWriter;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Disk;
 import apidrive.common.text.LowerCase;
@@ -91,6 +92,8 @@ final class NodeMetrics implements AutoCloseable {
     void registerReplication(ReplicationModule replication, LeaseClock clock) {
         RepairJobs repair = replication.repair();
         gauge("apidrive.replication.queue", "Chunks waiting to be sent to peers", replication.writer()::waiting);
+        FunctionCounter.builder("apidrive.fallback.copies", replication.writer(), ReplicatedWriter::fallbackCopies)
+                .description("Copies sent to a fallback node instead of a replica").register(registry);
         databaseGauge("apidrive.heal.copies", "Copies in this node's heal queue",
                 () -> repair.backlog(clock.instant()).hints());
         databaseGauge("apidrive.heal.chunks", "Chunks in this node's heal queue",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -106,6 +107,12 @@ public final class TestNetwork implements AutoCloseable {
                         new ChunkId(UUID.fromString(idAndCopies[0])), Integer.parseInt(idAndCopies[1])));
             });
         });
+    }
+
+    /** Returns how many copies these nodes have sent to fallback nodes, which hand them off later. */
+    public static long fallbackCopies(Collection<TestNode> senders) {
+        return senders.stream()
+                .mapToLong(node -> (long) TestClient.of(node).metric("apidrive_fallback_copies_total")).sum();
     }
 
     @Override

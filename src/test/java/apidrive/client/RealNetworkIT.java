@@ -23,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
+import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
@@ -88,15 +89,15 @@ class RealNetworkIT {
         Manifest manifest = manifest();
         soon().atMost(Duration.ofMinutes(7)).untilAsserted(() -> {
             Map<String, Set<URI>> holders = holders();
-            List<Long> listedHolders = new ArrayList<>();
+            long missing = 0;
             for (int order = 0; order < CHUNKS; order++) {
                 List<URI> listed = manifest.urls(order);
                 Set<URI> actual = holders.get(manifest.id(order).toString());
                 assertThat(listed).hasSize(3).doesNotHaveDuplicates();
                 assertThat(actual).hasSize(3).contains(listed.get(2));
-                listedHolders.add(listed.stream().filter(actual::contains).count());
+                missing += listed.stream().filter(url -> !actual.contains(url)).count();
             }
-            assertThat(listedHolders).isSubsetOf(2L, 3L).contains(3L);
+            assertThat(missing).isLessThanOrEqualTo(TestNetwork.fallbackCopies(nodes));
         });
     }
 

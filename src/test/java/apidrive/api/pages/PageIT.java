@@ -95,15 +95,15 @@ class PageIT extends PageFixture {
             Map<URI, TestNode> nodes = IntStream.range(0, 4).mapToObj(network::node)
                     .collect(Collectors.toMap(one -> one.uri("/api/drive/retrieve"), one -> one));
             assertThat(manifest.count()).isEqualTo(46);
-            List<Long> holders = new ArrayList<>();
+            long missing = 0;
             for (int order = 0; order < manifest.count(); order++) {
-                String copies = "SELECT count(*) FROM apidrive.chunk WHERE id = '" + manifest.id(order) + "'";
                 assertThat(manifest.urls(order)).hasSizeGreaterThanOrEqualTo(3).doesNotHaveDuplicates();
-                holders.add(manifest.urls(order).stream().map(nodes::get)
-                        .mapToLong(listed -> listed.database().number(copies)).sum());
+                for (URI url : manifest.urls(order)) {
+                    missing += 1 - nodes.get(url).database()
+                            .number("SELECT count(*) FROM apidrive.chunk WHERE id = ?", manifest.id(order).uuid());
+                }
             }
-            // The fallback node of a slow write may have handed its copy off.
-            assertThat(holders).allMatch(count -> count >= 2).contains(3L);
+            assertThat(missing).isLessThanOrEqualTo(TestNetwork.fallbackCopies(nodes.values()));
             assertThat(manifest.endpoints()).hasSize(4);
 
             browser.open(network.node(0).uri("/Home/Index"));

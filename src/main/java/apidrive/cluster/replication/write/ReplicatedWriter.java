@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 import apidrive.chunk.ChunkInfo;
@@ -64,6 +65,7 @@ public final class ReplicatedWriter {
     private final Lease lease;
     private final InstantSource clock;
     private final Executor hedgeTimer;
+    private final AtomicLong fallbackCopies = new AtomicLong();
 
     /**
      * Creates the writer. {@code executor} starts calls to peers. {@code lingerTimer} runs a task after
@@ -88,6 +90,11 @@ public final class ReplicatedWriter {
     /** Returns how many chunks are waiting to be sent to other nodes. */
     public int waiting() {
         return batcher.waiting();
+    }
+
+    /** Returns how many copies were sent to fallback nodes, because a replica was slow, full or down. */
+    public long fallbackCopies() {
+        return fallbackCopies.get();
     }
 
     /**
@@ -183,6 +190,7 @@ public final class ReplicatedWriter {
     private void sendToFallbacks(Write write) {
         WriteQuorum quorum = write.quorum();
         for (Optional<NodeId> node = quorum.nextFallback(); node.isPresent(); node = quorum.nextFallback()) {
+            fallbackCopies.incrementAndGet();
             sendCopy(write, node.get());
         }
     }
