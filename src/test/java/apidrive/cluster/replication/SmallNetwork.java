@@ -23,6 +23,7 @@ public final class SmallNetwork implements ClusterView {
     public final Map<NodeId, Double> loads = new HashMap<>();
     /** The directory that each node announces. */
     public final Map<NodeId, NodeId> directories = new HashMap<>();
+    public final Map<NodeId, URI> urls = new HashMap<>();
     public int size = 5;
     public boolean isClosed = true;
     public boolean isReplaced;
@@ -91,7 +92,7 @@ public final class SmallNetwork implements ClusterView {
 
     @Override
     public Optional<URI> url(NodeId node) {
-        return Optional.of(URI.create("http://" + node + ".example"));
+        return Optional.of(urls.getOrDefault(node, URI.create("http://" + node + ".example")));
     }
 
     @Override
