@@ -7,16 +7,23 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
 import apidrive.bench.SpaceClient.Protocol;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.transport.RequestSigner;
+import apidrive.common.placement.Placement;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -27,11 +34,16 @@ final class FloodedRoutes {
     private static final int FILES = 100;  // in each of ten folders
     private static final int LARGE_BYTES = 512 << 10;  // every connection holds one such body
     private static final int BATCH = 16;
+    private static final int RENEWALS = 1_000;
 
+    private final Map<String, String> forgedSignature = new RequestSigner("default", Placement.DEFAULT_BITS,
+            Optional.empty(), NodeKey.generate(new SecureRandom()), InstantSource.system())
+            .sign("/api/peer/other", Optional.empty(), 1, RequestSigner.digest(List.of()));
     private SpaceClient owner;
     private String link;
     private String chunk;
     private byte[] picture;
+    private byte[] renewals;
 
     /** Returns the floods by name. They work after {@link #prepare}. */
     Map<String, Flood.Requests> all() {
@@ -63,11 +75,14 @@ final class FloodedRoutes {
         all.put("download of 512 KiB", number -> get(OWN + "download"));
         all.put("chunk store", number -> List.of(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536))));
         all.put("chunk batch", number -> List.of(signed("POST", API + "batch/store", Format.BSON_TYPE, batch())));
+        all.put("renewal batch", number -> List.of(signed("POST", API + "batch/renew", Format.BSON_TYPE, renewals)));
         all.put("chunk retrieval", number -> get(API + "chunk/" + chunk));
         for (String path : List.of(API + "openapi.json", "/docs/api.html", "/metrics", "/health/ready")) {
             all.put(path, number -> get(path, Map.of()));
         }
         all.put("peer call", number -> post("/api/peer/ping", "From", "stranger"));
+        all.put("forged peer call", number ->
+                List.of(owner.request("POST", "/api/peer/exchange", forgedSignature, FileStore.TYPE, new byte[0])));
         return all;
     }
 
@@ -89,6 +104,9 @@ final class FloodedRoutes {
             link = URI.create(Format.JSON.readDocument(connection.body()).text("Url").orElseThrow()).getPath();
             connection.exchange(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536)));
             chunk = Format.JSON.readDocument(connection.body()).text("Id").orElseThrow();
+            List<byte[]> tiny = Stream.generate(() -> random(8)).limit(RENEWALS).toList();
+            connection.exchange(signed("POST", API + "batch/store", Format.BSON_TYPE, items("Data", tiny.stream())));
+            renewals = items("Id", tiny.stream().map(data -> Chunk.of(data).id()));
         }
     }
 
@@ -138,9 +156,12 @@ final class FloodedRoutes {
     }
 
     private static byte[] batch() {
+        return items("Data", Stream.generate(() -> random(LARGE_BYTES / BATCH)).limit(BATCH));
+    }
+
+    private static byte[] items(String member, Stream<?> values) {
         ByteArrayOutputStream items = new ByteArrayOutputStream();
-        IntStream.range(0, BATCH).forEach(item ->
-                items.writeBytes(Format.BSON.write(new Document().with("Data", random(LARGE_BYTES / BATCH)))));
+        values.forEach(value -> items.writeBytes(Format.BSON.write(new Document().with(member, value))));
         return items.toByteArray();
     }
 
