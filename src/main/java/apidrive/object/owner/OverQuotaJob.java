@@ -20,6 +20,7 @@ import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Chunk;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import org.slf4j.Logger;
@@ -43,15 +44,19 @@ public final class OverQuotaJob implements Job {
     private static final Duration UPLOADS_COUNT_FOR = Duration.ofDays(30);
     private static final int MAX_CLIENTS = 20_000;
     private static final String OVER_QUOTA = """
-            WITH taken AS (
+            WITH uploading (id, bytes) AS (SELECT * FROM unnest(?::text[], ?::bigint[])), taken AS (
                 SELECT name, account, stored + parts + %1$d * COALESCE(counted + added, 0)
-                       + COALESCE(running.bytes, 0) + COALESCE(outside.bytes, 0) - quota AS excess
+                       + COALESCE(running.bytes, 0) + COALESCE(sending.bytes, 0) + COALESCE(outside.bytes, 0)
+                       + %2$d * COALESCE(leased.chunks, 0) - quota AS excess
                   FROM directory.space LEFT JOIN directory.row_usage USING (space)
-                  LEFT JOIN unnest(?::text[], ?::bigint[]) AS running (id, bytes) ON id = 'space ' || name
+                  LEFT JOIN uploading AS running ON running.id = 'space ' || name
+                  LEFT JOIN uploading AS sending ON sending.id = 'account ' || account
+                  LEFT JOIN directory.leased_chunks AS leased ON leased.owner = 'account ' || account
                   LEFT JOIN (SELECT owner, sum(cost + %1$d * row_bytes) FROM directory.owner_usage GROUP BY owner)
                             AS outside (owner, bytes) ON outside.owner = 'account ' || account
                  WHERE account IS NOT NULL)
-            SELECT name, account, excess FROM taken WHERE excess > 0""".formatted(ROOM_PER_ROW_BYTE);
+            SELECT name, account, excess FROM taken WHERE excess > 0"""
+            .formatted(ROOM_PER_ROW_BYTE, Chunk.MAX_BYTES);
 
     private record Excess(Owner space, Owner account, long bytes) {
     }
@@ -96,7 +101,7 @@ public final class OverQuotaJob implements Job {
     private final Database directory;
     private final BooleanSupplier isDirectoryUp;
     private final Supplier<Capacity> capacity;
-    private final Map<String, Long> runningBytes = new ConcurrentHashMap<>();  // by the owner id of the space
+    private final Map<String, Long> runningBytes = new ConcurrentHashMap<>();  // by the id of the owner
     /** By the owner id of an account; for strangers, by that of the space. */
     private final LoadingCache<String, Uploads> uploads = Caffeine.newBuilder()
             .expireAfterWrite(UPLOADS_COUNT_FOR).maximumSize(MAX_CLIENTS).executor(Runnable::run)
@@ -134,10 +139,10 @@ public final class OverQuotaJob implements Job {
         return INTERVAL;
     }
 
-    /** Counts the bytes that a space is receiving on this node; a negative number when an upload ends. */
-    void addRunning(Owner space, long bytes) {
-        runningBytes.merge(space.id(), bytes, Long::sum);
-        runningBytes.remove(space.id(), 0L);
+    /** Counts the bytes that a space or account is receiving on this node; a negative number when an upload ends. */
+    void addRunning(Owner owner, long bytes) {
+        runningBytes.merge(owner.id(), bytes, Long::sum);
+        runningBytes.remove(owner.id(), 0L);
     }
 
     /**

@@ -156,10 +156,12 @@ public final class OwnerLimits {
                 deleted.requireAllowed(owner);  // again: a client can have many uploads admitted before it sends
                 overQuota.admit(owner, owner, bytes);
                 begin(owner, bytes, metered -> refusal(owner, bytes, metered), this::refresh);
+                overQuota.addRunning(owner, bytes);
             }
 
             @Override
             public void subtract(long bytes) {
+                overQuota.addRunning(owner, -bytes);
                 meter.end(owner, bytes, false);
             }
 

@@ -60,6 +60,21 @@ class OverQuotaJobTest extends RowsOnly {
     }
 
     @Test
+    void running_uploads_and_single_chunks_outside_the_space_count() {
+        try (Reservation outside = limits.reserve(ada.owner(), -1)) {
+            outside.add(40 * MB);
+            put(ada, "ada/a", 90 * MB);
+            database.update("INSERT INTO directory.leased_chunks VALUES (?, 500)", ada.owner().id());  // 33 MB
+            leaveFree(50 * MB);
+
+            assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+        }
+        leaveFree(50 * MB);
+
+        upload("ada", 1).close();
+    }
+
+    @Test
     void the_rows_of_tiny_files_count() {
         put(ada, "ada/a", 1);
         database.update("UPDATE directory.row_usage SET counted = ?", 90 * MB);
