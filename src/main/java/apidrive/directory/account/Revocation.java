@@ -45,9 +45,9 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
     private static final String REMOVE_PROVIDER_EMAIL = """
             UPDATE directory.account SET email = NULL WHERE account = ? AND email = provider_email AND NOT EXISTS (
                 SELECT FROM directory.provider_link WHERE account = account.account AND email = account.email)""";
-    /** The URL of a resumable upload works without a credential. */
-    private static final String END_UPLOADS = """
-            UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
+    /** The URL of a resumable upload works without a credential, and shows the key of a finished one. */
+    private static final String END_UPLOADS =
+            "UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ?";
 
     Revocation(Connection connection, UUID account, Optional<UUID> password) {
         this(connection, account, password, Optional.empty());
@@ -84,7 +84,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
         Sql.run(connection, END_PROVIDER_SIGN_IN, account);
     }
 
-    /** Ends all unfinished resumable uploads of an account. */
+    /** Ends all resumable uploads of an account. The objects of finished ones stay. */
     static void endUploads(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, END_UPLOADS, Subjects.account(account));
     }

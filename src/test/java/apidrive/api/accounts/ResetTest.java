@@ -957,6 +957,20 @@ class ResetTest {
     }
 
     @Test
+    void the_url_of_a_finished_upload_ends() {
+        TestClient owner = invite(admin, "tus-finished").with("Tus-Resumable", "1.0.0");
+        String upload = owner.with("Upload-Length", "1").post("/api/drive/upload").header("Location");
+        owner.call("PATCH", upload, new byte[1], "Upload-Offset", "0", "Content-Type",
+                "application/offset+octet-stream").is(204);
+        TestClient thief = mallory.with("Tus-Resumable", "1.0.0");
+        thief.head(upload).is(200);
+
+        reset("tus-finished");
+
+        thief.head(upload).is(404);
+    }
+
+    @Test
     void a_download_does_not_wait_for_the_locked_row_of_its_link() throws SQLException {
         TestClient owner = invite(admin, "locked-link");
         owner.write(FILES + "locked-link/file", "text");
