@@ -46,23 +46,26 @@ record ObjectAttributes(S3Storage storage, S3Call call) {
             case "ETag" -> Optional.of(element.withText(ObjectHeaders.entityTag(version.file()).replace("\"", "")));
             case "Checksum" -> Optional.of(MultipartChecksum.addWithType(element, checksum))
                     .filter(any -> !checksum.isEmpty());
-            case "ObjectParts" -> Optional.of(storage.multiparts().partsOf(version)).filter(all -> !all.isEmpty())
-                    .map(all -> addParts(element, all));
+            case "ObjectParts" -> addParts(element, version);
             case "StorageClass" -> Optional.of(element.withText(Features.STANDARD));
             default -> Optional.of(element.withText(version.size()));
         };
     }
 
     /** Parts are counted from 1, without gaps. */
-    private XmlElement addParts(XmlElement element, List<Multipart.Part> parts) {
+    private Optional<XmlElement> addParts(XmlElement element, KeyVersion version) {
         int limit = Math.min(MAX_PARTS, number("x-amz-max-parts").orElse(MAX_PARTS));
-        int after = Math.min(parts.size(), number("x-amz-part-number-marker").orElse(0));
-        int end = Math.min(parts.size(), after + limit);
-        return element.add("PartsCount", parts.size()).add("PartNumberMarker", after).add("NextPartNumberMarker", end)
-                .add("MaxParts", limit).add("IsTruncated", end < parts.size())
-                .addAll(IntStream.range(after, end).mapToObj(index -> MultipartChecksum.add(XmlElement.of("Part")
-                        .add("PartNumber", index + 1).add("Size", parts.get(index).size()),
-                        parts.get(index).checksum())));
+        int marker = number("x-amz-part-number-marker").orElse(0);
+        return storage.multiparts().partsOf(version, marker, limit).map(page -> {
+            List<Multipart.Part> parts = page.parts();
+            int after = Math.min(page.total(), marker);
+            int end = after + parts.size();
+            return element.add("PartsCount", page.total()).add("PartNumberMarker", after)
+                    .add("NextPartNumberMarker", end).add("MaxParts", limit).add("IsTruncated", end < page.total())
+                    .addAll(IntStream.range(0, parts.size()).mapToObj(index -> MultipartChecksum.add(XmlElement
+                            .of("Part").add("PartNumber", after + index + 1).add("Size", parts.get(index).size()),
+                            parts.get(index).checksum())));
+        });
     }
 
     private Optional<Integer> number(String header) {

@@ -90,19 +90,19 @@ record ObjectReads(S3Storage storage, S3Call call) {
             throw MALFORMED.because("a request has either partNumber or Range");
         }
         int number = MultipartUploads.partNumber(call.request());
-        List<Multipart.Part> parts = storage.multiparts().partsOf(version);
-        if (number > Math.max(1, parts.size())) {
+        Optional<Multipart.PartPage> page = storage.multiparts().partsOf(version, number - 1, 1);
+        if (number > page.map(Multipart.PartPage::total).orElse(1)) {
             throw S3Error.INVALID_PART.because("The object has no part " + number + ".");
         }
-        if (parts.isEmpty()) {
+        if (page.isEmpty()) {
             return range(version, answer);
         }
-        Multipart.Part part = parts.get(number - 1);
-        addChecksum(answer.with("x-amz-mp-parts-count", parts.size()), version, part.checksum());
+        Multipart.Part part = page.get().parts().get(0);
+        addChecksum(answer.with("x-amz-mp-parts-count", page.get().total()), version, part.checksum());
         if (part.size() == 0 && version.size() > 0) {
             throw RANGE_NOT_SATISFIABLE.because("the part is empty");
         }
-        long first = parts.stream().limit(number - 1).mapToLong(Multipart.Part::size).sum();
+        long first = page.get().offset();
         return Optional.of(new ByteRanges.Span(first, first + part.size() - 1)).filter(span -> span.length() > 0);
     }
 

@@ -104,4 +104,13 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
     public static ProblemException notFound() {
         return UPLOAD_NOT_FOUND.because("the upload is unknown, complete, cancelled or expired");
     }
+
+    /**
+     * Some consecutive parts of a completed upload.
+     *
+     * @param total  the number of all its parts
+     * @param offset the bytes of the parts before these
+     */
+    public record PartPage(int total, long offset, List<Part> parts) {
+    }
 }

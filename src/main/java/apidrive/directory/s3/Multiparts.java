@@ -97,10 +97,11 @@ public final class Multiparts {
                 requireSpace(connection, space, caller), caller, directory.now(), query));
     }
 
-    /** Returns the parts of a version that the caller has found, in order; none if it was not uploaded in parts. */
-    public List<Multipart.Part> partsOf(KeyVersion version) {
+    /** Returns some parts of a version that the caller has found, in order; empty if it was not uploaded in parts. */
+    public Optional<Multipart.PartPage> partsOf(KeyVersion version, int skip, int limit) {
         return version.file().map(file -> database.inSnapshot(connection ->
-                PartRows.ofContent(connection, version.bucket().space(), file.content()))).orElse(List.of());
+                        PartRows.ofContent(connection, version.bucket().space(), file.content(), skip, limit)))
+                .filter(page -> page.total() > 0);
     }
 
     /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */

@@ -27,7 +27,11 @@ public final class PartRows {
                    stored_at
               FROM directory.part WHERE space = ? AND %s""";
     private static final String OF_UPLOAD = SELECT.formatted("upload = ? AND number > ? ORDER BY number LIMIT ?");
-    private static final String OF_CONTENT = SELECT.formatted("content = ? ORDER BY number");
+    private static final String OF_CONTENT = SELECT.formatted("content = ? ORDER BY number OFFSET ? LIMIT ?");
+    private static final String COUNT_AND_OFFSET = """
+            SELECT count(*), sum(size) FILTER (WHERE position <= ?)
+              FROM (SELECT size, row_number() OVER (ORDER BY number) AS position
+                      FROM directory.part WHERE space = ? AND content = ?) AS numbered""";
     private static final String OTHERS =
             "SELECT sum(size) FROM directory.part WHERE space = ? AND upload = ? AND number <> ?";
     private static final String INSERT = """
@@ -53,8 +57,12 @@ public final class PartRows {
         return Sql.rows(connection, OF_UPLOAD, PartRows::part, upload.space(), upload.id(), after, limit);
     }
 
-    static List<Multipart.Part> ofContent(Connection connection, int space, UUID content) throws SQLException {
-        return Sql.rows(connection, OF_CONTENT, PartRows::part, space, content);
+    static Multipart.PartPage ofContent(Connection connection, int space, UUID content, int skip, int limit)
+            throws SQLException {
+        List<Multipart.Part> parts = Sql.rows(connection, OF_CONTENT, PartRows::part, space, content, skip, limit);
+        return Sql.first(connection, COUNT_AND_OFFSET,
+                row -> new Multipart.PartPage(row.getInt(1), row.getLong(2), parts), skip, space, content)
+                .orElseThrow();
     }
 
     /** Returns the bytes of the parts that do not have this number. */

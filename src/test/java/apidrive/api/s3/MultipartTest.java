@@ -48,6 +48,7 @@ import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectAttributesParts;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
@@ -204,6 +205,18 @@ class MultipartTest {
         assertThat(part.response().partsCount()).isEqualTo(2);
         assertThat(client.headObject(request -> request.bucket(large).key("file").partNumber(1)).contentLength())
                 .isEqualTo(SPLIT);
+    }
+
+    @Test
+    void the_attributes_list_the_parts_in_pages() {
+        List<GetObjectAttributesParts> pages = Stream.of(0, 1, 9).map(marker -> client.getObjectAttributes(request ->
+                request.bucket(large).key("file").objectAttributesWithStrings("ObjectParts").maxParts(1)
+                        .partNumberMarker(marker)).objectParts()).toList();
+
+        assertThat(pages).map(GetObjectAttributesParts::totalPartsCount).containsOnly(2);
+        assertThat(pages).map(GetObjectAttributesParts::isTruncated).containsExactly(true, false, false);
+        assertThat(pages).flatMap(GetObjectAttributesParts::parts).map(part -> part.partNumber() + ": " + part.size())
+                .containsExactly("1: " + SPLIT, "2: " + (DATA.length - SPLIT));
     }
 
     @Test
