@@ -11,6 +11,7 @@ import java.util.Optional;
 import apidrive.common.config.AddressRange;
 import apidrive.common.net.Hosts;
 import apidrive.common.text.LowerCase;
+import com.google.common.base.CharMatcher;
 
 /**
  * Decides which peer URLs and addresses may be called. Announced URLs are untrusted: without this check, an attacker
@@ -113,7 +114,7 @@ public final class PeerAddress {
             if (url.getRawUserInfo() != null || url.getRawQuery() != null || url.getRawFragment() != null) {
                 throw refused("'" + text + "' must not have user information, a query or a fragment");
             }
-            String path = url.getRawPath().replaceAll("/+$", "");
+            String path = CharMatcher.is('/').trimTrailingFrom(url.getRawPath());
             return new URI(scheme + "://" + LowerCase.of(url.getRawAuthority()) + path);
         } catch (URISyntaxException e) {
             throw refused("'" + text + "' is not a URL: " + e.getReason());

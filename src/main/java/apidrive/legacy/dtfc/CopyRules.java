@@ -1,9 +1,7 @@
 package apidrive.legacy.dtfc;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import apidrive.common.config.NodeConfig;
 
@@ -28,8 +26,13 @@ public final class CopyRules {
                 .findFirst().map(Rule::copies).orElse(null);
     }
 
+    /** Atomic groups keep each star but the last at its first match, so that the stars do not multiply the work. */
     private static Pattern pattern(String glob) {
-        return Pattern.compile(Arrays.stream(glob.split("\\*", -1)).map(Pattern::quote)
-                .collect(Collectors.joining(".*")), Pattern.CASE_INSENSITIVE);
+        String[] texts = glob.split("\\*", -1);
+        StringBuilder regex = new StringBuilder(Pattern.quote(texts[0]));
+        for (int index = 1; index < texts.length; index++) {
+            regex.append((index < texts.length - 1 ? "(?>.*?%s)" : ".*%s").formatted(Pattern.quote(texts[index])));
+        }
+        return Pattern.compile(regex.toString(), Pattern.CASE_INSENSITIVE);
     }
 }

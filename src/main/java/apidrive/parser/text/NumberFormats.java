@@ -21,7 +21,7 @@ final class NumberFormats {
     private static final MathContext PRECISION = new MathContext(15);  // digits that Excel shows
     private static final long SECONDS_PER_DAY = Duration.ofDays(1).toSeconds();
     private static final int MAX_DAYS = 2_958_465;  // the end of the year 9999
-    private static final Pattern LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
+    private static final Pattern LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]\\[]*+]|[\\\\_*].");
     private static final Pattern DATE_LETTER = Pattern.compile("[ymdhsYMDHS]");
     /** The ids of built-in formats (ECMA-376, part 1, 18.8.30). */
     private static final Pattern DATE_IDS = Pattern.compile("1[4-9]|2[0-27-9]|3[0-6]|4[57]|5[0-8]");

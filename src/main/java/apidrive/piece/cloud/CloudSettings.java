@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
+import com.google.common.base.CharMatcher;
 
 /**
  * Checks the values that a user enters for a bucket or a WebDAV server. Methods throw MALFORMED, and never repeat a
@@ -58,7 +59,7 @@ public record CloudSettings(StoreKind kind, Function<String, Optional<String>> v
     /** Returns the URL in ASCII, without a slash at its end. */
     private String url(String name) {
         return values.apply(name).filter(text -> text.length() <= MAX_URL_LENGTH)
-                .flatMap(text -> CloudRequest.parseUrl(text.strip().replaceFirst("/+$", "")))
+                .flatMap(text -> CloudRequest.parseUrl(CharMatcher.is('/').trimTrailingFrom(text.strip())))
                 .filter(url -> url.getRawQuery() == null && url.getRawFragment() == null).map(URI::toASCIIString)
                 .orElseThrow(() -> MALFORMED.because(
                         name + " must be an http or https URL with a valid host, and no user, query or fragment"));

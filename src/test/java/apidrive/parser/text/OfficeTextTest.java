@@ -9,7 +9,6 @@ import static apidrive.parser.text.TestDocuments.zip;
 import static apidrive.parser.text.TextFormat.OFFICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+
+import com.google.common.primitives.Bytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class OfficeTextTest extends TextFixture {
@@ -45,6 +47,19 @@ class OfficeTextTest extends TextFixture {
                         </row></sheetData></worksheet>"""));
 
         assertThat(textOf(OFFICE, file)).isEqualTo("Costs\nRent\t\t0.3\n2026-12-27\t25%\tx");
+    }
+
+    @Test
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_number_format_of_open_brackets_costs_little() throws IOException {
+        byte[] file = openXml("xl/workbook.xml",
+                "<workbook xmlns:r='" + RELATIONSHIPS + "'><sheets><sheet name='Costs' r:id='1'/></sheets></workbook>",
+                Map.of("xl/_rels/workbook.xml.rels", relationships("worksheet 1", "styles f"),
+                        "xl/f", "<s><numFmts><numFmt numFmtId='200' formatCode='[Red]0%" + "[".repeat(200_000)
+                                + "'/></numFmts><cellXfs><xf numFmtId='200'/></cellXfs></s>",
+                        "xl/1", "<worksheet><sheetData><row><c s='0'><v>0.25</v></c></row></sheetData></worksheet>"));
+
+        assertThat(textOf(OFFICE, file)).isEqualTo("Costs\n25%");
     }
 
     @Test

@@ -2,6 +2,7 @@ package apidrive.api.s3.convert;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import apidrive.api.s3.format.S3Error;
@@ -47,15 +48,18 @@ public record CorsRule(Optional<String> id, List<String> origins, List<String> m
 
     /** Whether a page of this origin may send a request with this method and these headers. */
     public boolean allows(String origin, String method, List<String> sentHeaders) {
-        return methods.contains(method) && matches(origins, origin)
-                && sentHeaders.stream().allMatch(header -> matches(headers, header));
+        return methods.contains(method) && matcher(origins).test(origin)
+                && sentHeaders.stream().allMatch(matcher(headers));
     }
 
-    private static boolean matches(List<String> patterns, String text) {
-        String sent = LowerCase.of(text);
-        return patterns.stream().map(pattern -> LowerCase.of(pattern).split("\\*", -1))
-                .anyMatch(ends -> ends.length == 1 ? sent.equals(ends[0])
-                        : sent.startsWith(ends[0]) && sent.substring(ends[0].length()).endsWith(ends[1]));
+    /** Prepares the patterns only once, because thousands of them can meet a hundred headers. */
+    private static Predicate<String> matcher(List<String> patterns) {
+        List<String[]> split = patterns.stream().map(pattern -> LowerCase.of(pattern).split("\\*", -1)).toList();
+        return text -> {
+            String sent = LowerCase.of(text);
+            return split.stream().anyMatch(ends -> ends.length == 1 ? sent.equals(ends[0]) : sent.startsWith(ends[0])
+                    && sent.endsWith(ends[1]) && sent.length() >= ends[0].length() + ends[1].length());
+        };
     }
 
     private static CorsRule of(XmlElement xml) {

@@ -19,6 +19,7 @@ import apidrive.api.s3.format.S3Failure;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import com.google.common.base.Strings;
 
 /**
  * The signed policy of a presigned POST ("POST Policy" in the Amazon S3 API Reference).
@@ -33,12 +34,6 @@ public record PostPolicy(Instant expiration, List<Condition> conditions, long mi
 
     /** A field, by its name in lower case, must equal {@code value} or begin with it. */
     public record Condition(String field, boolean isPrefix, String value) {
-        /** Browsers use the last media type of a list, so each one must match. */
-        boolean isMet(String sent) {
-            return !isPrefix ? sent.equals(value)
-                    : Stream.of(field.equals("content-type") ? sent.split(", *", -1) : new String[] {sent})
-                            .allMatch(one -> one.startsWith(value));
-        }
     }
 
     /** Reads the field {@code policy}, which is JSON in Base64. Throws InvalidPolicyDocument and MALFORMED. */
@@ -74,8 +69,15 @@ public record PostPolicy(Instant expiration, List<Condition> conditions, long mi
         if (!now.isBefore(expiration)) {
             throw FORBIDDEN.because("the policy has expired");
         }
+        // Browsers use the last media type of a list, so each one must have the prefix.
+        String startOfTypes = Stream.of(fields.getOrDefault("content-type", "").split(", *", -1))
+                .reduce(Strings::commonPrefix).orElseThrow();
         for (Condition condition : conditions) {
-            if (!condition.isMet(fields.getOrDefault(condition.field(), ""))) {
+            String sent = fields.getOrDefault(condition.field(), "");
+            String start = condition.field().equals("content-type") ? startOfTypes : sent;
+            boolean isMet =
+                    condition.isPrefix() ? start.startsWith(condition.value()) : sent.equals(condition.value());
+            if (!isMet) {
                 throw FORBIDDEN.because("the field " + condition.field() + " does not meet the policy");
             }
         }
