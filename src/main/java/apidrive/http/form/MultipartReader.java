@@ -37,6 +37,7 @@ final class MultipartReader {
     /** Limit for the names and values of all fields together. */
     static final int MAX_FIELD_BYTES = 65_536;
     private static final int MAX_PARTS = 100;
+    private static final int MAX_HEADER_BYTES = 65_536;  // of all parts together
     private static final int MAX_BOUNDARY = 70;  // RFC 2046 §5.1.1
     private static final int LOOK_AHEAD = 4_096;  // bytes; enough for the fields of Cloudstrype's variant
     private static final MimeConfig STRICT = MimeConfig.custom().setStrictParsing(true).setMaxContentLen(-1)
@@ -47,6 +48,7 @@ final class MultipartReader {
     private final boolean fileNameMarksFile;
     private int parts;
     private int fieldBytes;
+    private int headerBytes;
     private boolean hasEmptyBarePart;
 
     private MultipartReader(Document fields, boolean fileNameMarksFile) {
@@ -183,13 +185,17 @@ final class MultipartReader {
      * A part may have no header (RFC 2046 §5.1.1), but mime4j would parse its blank line as a field. It would also
      * convert types and encodings to lower case, which can take quadratic time, so they count only in ASCII.
      */
-    private static final class OptionalHeader extends DefaultFieldBuilder {
+    private final class OptionalHeader extends DefaultFieldBuilder {
         OptionalHeader() {
             super(STRICT.getMaxHeaderLen());
         }
 
         @Override
         public RawField build() throws MimeException {
+            headerBytes += getRaw().length();
+            if (headerBytes > MAX_HEADER_BYTES) {
+                throw TOO_LARGE.because("the headers in a form have at most " + MAX_HEADER_BYTES + " bytes");
+            }
             RawField field = getRaw().length() == 0 ? null : super.build();
             return field == null || field.getName().equalsIgnoreCase("Content-Disposition")
                     || CharMatcher.ascii().matchesAllOf(value(field)) ? field : null;

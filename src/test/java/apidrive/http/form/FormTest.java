@@ -139,7 +139,16 @@ class FormTest {
         String part = FIELD.replaceFirst("\n",
                 "\nContent-Type: " + slow + "\r\nContent-Transfer-Encoding: " + slow + "\r\n");
 
-        assertThat(read(MULTIPART, part.repeat(99) + END).text("mode")).contains("private");
+        for (int round = 0; round < 33; round++) {
+            assertThat(read(MULTIPART, part.repeat(3) + END).text("mode")).contains("private");
+        }
+    }
+
+    @Test
+    void the_headers_of_all_parts_have_one_limit() {
+        String part = FIELD.replaceFirst("\n", "\nContent-Type: text/plain" + ";a=b".repeat(1_000) + "\r\n");
+
+        assertThatThrownBy(() -> read(MULTIPART, part.repeat(20) + END)).hasMessageContaining("headers in a form");
     }
 
     @Test
