@@ -1,5 +1,6 @@
 package apidrive.api.dav;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -28,6 +29,7 @@ import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
 
+import apidrive.common.batch.Client;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.xml.XmlDeclaration;
 import apidrive.http.Answer;
@@ -215,7 +217,7 @@ public final class Xml {
 
     private Document parse(byte[] bytes) {
         try {
-            return parser.parse(new ByteArrayInputStream(bytes));
+            return parser.parse(new YieldingInput(bytes));
         } catch (SAXException | IOException e) {
             throw MALFORMED.because("the body is not XML, has a DOCTYPE, or has more than " + MAX_DEPTH + " levels",
                     e);
@@ -260,5 +262,23 @@ public final class Xml {
     private static Stream<Node> withAttributes(Element element) {
         NamedNodeMap all = element.getAttributes();
         return Stream.concat(Stream.of(element), IntStream.range(0, all.getLength()).mapToObj(all::item));
+    }
+
+    /** Makes the parser take turns. Thousands of namespaces, or hundreds of properties, take it half a second. */
+    private static final class YieldingInput extends ByteArrayInputStream {
+        private static final int MAX_READ = 1_024;
+
+        YieldingInput(byte[] bytes) {
+            super(bytes);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) {
+            Client.current().ifPresent(Client::shareProcessors);
+            if (Client.current().filter(Client::isGone).isPresent()) {
+                throw BUSY.because("the request was cancelled");
+            }
+            return super.read(into, offset, Math.min(length, MAX_READ));
+        }
     }
 }

@@ -120,7 +120,7 @@ public interface Client {
      */
     void endTurn();
 
-    /** Makes a request that has computed for a while wait behind the client's others. Call it in long loops. */
+    /** Makes a request wait behind the client's others if they compute much. Call it in long loops, without locks. */
     default void shareProcessors() {
     }
 

@@ -23,7 +23,7 @@ public final class QueueState {
     }
 
     /** Whether the request holds the permit of a transfer. */
-    boolean isTransfer() {
+    public boolean isTransfer() {
         return transfers.get() > 0;
     }
 

@@ -12,6 +12,9 @@ interface BodyOwner extends Client {
     /** Makes the route wait for the next {@link #update}. */
     void awaitEvent() throws InterruptedIOException;
 
+    /** Makes the route wait for a new turn after it has waited for its body. Call this without the lock. */
+    void resumeTurn();
+
     /** Whether the route runs on a thread of the node, and so may wait for the client. */
     boolean mayBlock();
 

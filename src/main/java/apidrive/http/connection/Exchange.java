@@ -139,9 +139,21 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public void shareProcessors() {
-        if (turn.needsNext(this) && Client.current().isPresent() && !Thread.holdsLock(this) && mayBlock()) {
+        if (turn.needsNext(this) && mayAwaitTurn()) {
             turn.awaitNext(this);
         }
+    }
+
+    /** Skips transfers: they wait for their bodies too often, and their permits limit them. */
+    @Override
+    public void resumeTurn() {
+        if (!queueState().isTransfer() && mayAwaitTurn()) {
+            turn.resume(this);
+        }
+    }
+
+    private boolean mayAwaitTurn() {
+        return Client.current().isPresent() && !Thread.holdsLock(this) && mayBlock();
     }
 
     @Override

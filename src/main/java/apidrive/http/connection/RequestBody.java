@@ -154,7 +154,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         while (count == 0 && awaitBytes()) {
             count = receive(into, offset, length);
         }
-        exchange.shareProcessors();  // a wait has ended the turn
+        exchange.resumeTurn();
         return count > 0 ? count : -1;
     }
 

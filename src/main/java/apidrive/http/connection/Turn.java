@@ -14,7 +14,7 @@ import apidrive.common.job.Threads;
  * A request's place among the few of its client that may use the processors at a time. A route begins in a turn, and
  * gives it up before a long wait. A route that computes for long needs a further turn for each time slice. Those are
  * far fewer, because each keeps a processor busy. While its address {@linkplain ProcessorUsage#mustYield must yield},
- * a route also needs a further turn to begin, and after each wait. Thread-safe.
+ * a route also needs a further turn to begin, and at its first read or write after it has given one up. Thread-safe.
  */
 final class Turn {
     /** Of processor time. Small requests never use that much. */
@@ -24,19 +24,21 @@ final class Turn {
     private static final Duration FURTHER_LENGTH = Duration.ofMillis(200);
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
+    /** The queues for the first and the further turns of one group of routes. */
+    record Queues(FairQueue first, FairQueue further, ProcessorUsage usage) {
+    }
+
     private final AtomicReference<FairQueue.Ticket> ticket = new AtomicReference<>();
     private volatile Thread thread;
     private volatile long expiresAt;
     // Only the route's thread uses these.
-    private FairQueue furtherTurns;
-    private ProcessorUsage usage;
+    private Queues queues;
     private long processorTimeAtBegin;
     private long checkedAt;
 
     /** Call this on the route's thread. */
-    void begin(FairQueue.Ticket first, FairQueue further, ProcessorUsage processors) {
-        furtherTurns = further;
-        usage = processors;
+    void begin(FairQueue.Ticket first, Queues ofGroup) {
+        queues = ofGroup;
         thread = Thread.currentThread();
         hold(first, FIRST_LENGTH);
     }
@@ -56,21 +58,36 @@ final class Turn {
     /** Whether this is the route's thread, and it needs a further turn to go on. */
     boolean needsNext(Client client) {
         return thread == Thread.currentThread()
-                && (isSliceUsed() || ticket.get() == null && usage.mustYield(client.address()));
+                && (isSliceUsed() || ticket.get() == null && queues.usage().mustYield(client.address()));
     }
 
     /** Counts the processor time of the current slice against the client. Call this on the route's thread. */
     void charge(Client client) {
         long total = THREADS.getCurrentThreadCpuTime();
-        usage.charge(client.address(), total - processorTimeAtBegin);
+        queues.usage().charge(client.address(), total - processorTimeAtBegin);
         processorTimeAtBegin = total;
     }
 
     /** Waits behind the client's other requests for a further turn, or until the client is gone. */
     void awaitNext(Client client) {
+        await(client, queues.further());
+    }
+
+    /** Waits in the queue of new requests, if this is the route's thread and it has no turn. */
+    void resume(Client client) {
+        if (thread == Thread.currentThread() && ticket.get() == null) {
+            await(client, queues.first());
+            if (queues.usage().mustYield(client.address())) {  // a burst shows its usage only during the wait
+                awaitNext(client);
+            }
+        }
+    }
+
+    /** The wait ends if the client is gone, because a thread of the container may then be waiting for the route. */
+    private void await(Client client, FairQueue queue) {
         charge(client);
         end();
-        FairQueue.Ticket next = furtherTurns.enter(Optional.of(client));
+        FairQueue.Ticket next = queue.enter(Optional.of(client));
         if (next.awaitWhile(() -> !client.isGone())) {
             hold(next, FURTHER_LENGTH);
         } else {

@@ -44,7 +44,7 @@ final class Workers {
     private static final int SMALL_BODY_BYTES = 4_096;  // counts as none
     /** For each address. Fewer would slow down clients whose requests wait for commits. */
     private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
-    /** For each address. One credential has a third of them at least, so it can always use all processors. */
+    /** For each address and group. One credential has a third at least, so it can always use all processors. */
     private static final int FURTHER_TURNS = 3 * Runtime.getRuntime().availableProcessors();
     private static final int RESTRICTED_THREADS = 12;  // for all restricted addresses together
     private static final Duration RESTRICTED_TIME = Duration.ofMinutes(1);
@@ -78,14 +78,15 @@ final class Workers {
     private final FairQueue restricted = new FairQueue(RESTRICTED_THREADS, FairQueue.UNLIMITED);
     private final Set<String> restrictedAddresses = Collections.newSetFromMap(Caffeine.newBuilder()
             .expireAfterWrite(RESTRICTED_TIME).executor(Runnable::run).<String, Boolean>build().asMap());
-    private final Map<Threads, FairQueue> turns = queueForEachGroup(TURNS);
-    private final Map<Threads, FairQueue> furtherTurns = queueForEachGroup(FURTHER_TURNS);
+    private final Map<Threads, Turn.Queues> turns;
     private final ProcessorUsage usage;
 
     /** {@code threads} must start each task at once. */
     Workers(Executor threads, NodeConfig.Objects limits, long heapBytes, ProcessorUsage usage) {
         this.threads = threads;
         this.usage = usage;
+        this.turns = Stream.of(Threads.values()).collect(Collectors.toUnmodifiableMap(group -> group,
+                group -> new Turn.Queues(FairQueue.perAddress(TURNS), FairQueue.perAddress(FURTHER_TURNS), usage)));
         this.uploads = new FairQueue(limits.uploads() + WITH_BODY.threads(heapBytes), FairQueue.UNLIMITED);
         this.others = new FairQueue(limits.downloads() + WITHOUT_BODY.threads(heapBytes), FairQueue.UNLIMITED);
     }
@@ -136,8 +137,8 @@ final class Workers {
     }
 
     private boolean runIfTurnIsFree(Task exchange, Threads group) {
-        FairQueue.Ticket turn =
-                (usage.mustYield(exchange.address()) ? furtherTurns : turns).get(group).enter(Optional.of(exchange));
+        FairQueue queue = usage.mustYield(exchange.address()) ? turns.get(group).further() : turns.get(group).first();
+        FairQueue.Ticket turn = queue.enter(Optional.of(exchange));
         if (!turn.admitted().isDone()) {
             turn.release();
             return false;
@@ -158,9 +159,9 @@ final class Workers {
 
     /** Decides only after the wait, so that a flood that is queued already yields at once. */
     private void takeTurn(Task exchange, Threads group, Consumer<FairQueue.Ticket> whenAdmitted) {
-        enter(exchange, turns.get(group), first -> {
+        enter(exchange, turns.get(group).first(), first -> {
             if (usage.mustYield(exchange.address())) {
-                enter(exchange, furtherTurns.get(group), further -> {
+                enter(exchange, turns.get(group).further(), further -> {
                     first.release();
                     whenAdmitted.accept(further);
                 });
@@ -180,7 +181,7 @@ final class Workers {
         if (group != Threads.HEALTH && group != Threads.PEER) {  // these also arrive on an unused drive
             usage.noteActive(exchange.address());
         }
-        exchange.turn().begin(turn, furtherTurns.get(group), usage);
+        exchange.turn().begin(turn, turns.get(group));
         Client.CURRENT.set(exchange);
         try {
             exchange.runRoute(isWorker);
@@ -189,10 +190,5 @@ final class Workers {
             Client.CURRENT.remove();
             exchange.endTurn();
         }
-    }
-
-    private static Map<Threads, FairQueue> queueForEachGroup(int places) {
-        return Stream.of(Threads.values())
-                .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(places)));
     }
 }

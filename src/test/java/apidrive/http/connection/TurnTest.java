@@ -16,6 +16,7 @@ class TurnTest {
     private final FairQueue first = new FairQueue(1, FairQueue.UNLIMITED);
     private final FairQueue further = new FairQueue(1, FairQueue.UNLIMITED);
     private final ProcessorUsage usage = new ProcessorUsage(2, () -> 0);
+    private final Turn.Queues queues = new Turn.Queues(first, further, usage);
 
     @Test
     void a_route_that_has_used_its_time_slice_waits_for_a_further_turn() {
@@ -36,7 +37,7 @@ class TurnTest {
         usage.charge("a", Duration.ofSeconds(1).toNanos());
         usage.noteActive("b");
         Turn turn = new Turn();
-        turn.begin(first.enter(Optional.of(client)), further, usage);
+        turn.begin(first.enter(Optional.of(client)), queues);
 
         boolean needsOneBefore = turn.needsNext(client);
         turn.end();
@@ -45,9 +46,28 @@ class TurnTest {
         assertThat(needsOneBefore).isFalse();
     }
 
+    @Test
+    void a_route_whose_body_arrives_late_waits_like_a_new_one() {
+        CompletableFuture<FairQueue.Ticket> other = new CompletableFuture<>();
+
+        CompletableFuture<Void> route = CompletableFuture.runAsync(() -> {
+            Turn turn = new Turn();
+            turn.begin(first.enter(Optional.of(client)), queues);
+            turn.end();
+            other.complete(first.enter(Optional.of(client)));
+            turn.resume(client);
+        });
+
+        await().until(() -> first.waiting() == 1 || route.isDone());
+        assertThat(route).isNotDone();
+        other.join().release();
+        route.join();
+        assertThat(first.running()).isOne();
+    }
+
     private void computeOneSlice() {
         Turn turn = new Turn();
-        turn.begin(first.enter(Optional.of(client)), further, usage);
+        turn.begin(first.enter(Optional.of(client)), queues);
         for (int round = 0; round < 1_000_000_000; round++) {
             if (turn.needsNext(client)) {
                 turn.awaitNext(client);
