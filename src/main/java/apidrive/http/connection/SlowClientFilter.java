@@ -56,7 +56,7 @@ public final class SlowClientFilter implements Filter {
     /** {@code rows} returns the row that chooses the threads of a request, and must not wait. */
     public SlowClientFilter(NodeConfig config, ClientAddresses addresses, Function<HttpServletRequest, Route> rows) {
         this.rows = rows;
-        ProcessorUsage usage = new ProcessorUsage(Runtime.getRuntime().availableProcessors(), System::nanoTime);
+        ProcessorUsage usage = ProcessorUsage.ofThisMachine();
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
                 new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory(), usage), discarder,
                 ConcurrentHashMap.newKeySet(),

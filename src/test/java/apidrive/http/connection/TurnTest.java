@@ -15,7 +15,7 @@ class TurnTest {
     private final FixedClient client = new FixedClient("a", "");
     private final FairQueue first = new FairQueue(1, FairQueue.UNLIMITED);
     private final FairQueue further = new FairQueue(1, FairQueue.UNLIMITED);
-    private final ProcessorUsage usage = new ProcessorUsage(2, () -> 0);
+    private final ProcessorUsage usage = new ProcessorUsage(2, () -> 0, () -> true);
     private final Turn.Queues queues = new Turn.Queues(first, further, usage);
 
     @Test

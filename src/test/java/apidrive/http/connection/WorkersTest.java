@@ -26,9 +26,10 @@ class WorkersTest {
 
     private final List<Runnable> started = new ArrayList<>();
     private final AtomicLong nanoTime = new AtomicLong();
-    private final ProcessorUsage usage = new ProcessorUsage(2, nanoTime::get);
+    private final AtomicBoolean isMachineBusy = new AtomicBoolean(true);
+    private final ProcessorUsage usage = new ProcessorUsage(2, nanoTime::get, isMachineBusy::get);
     private final Workers workers = newWorkers(started::add, 10_000);
-    private final List<Request> flood = Stream.generate(() -> new Request("a")).limit(1_000).toList();
+    private final List<Request> flood = Stream.generate(() -> new Request("a")).limit(5_000).toList();
     private int turns;
 
     private record Request(String address, Runnable route, String credential, Duration maxWait, Duration lag,
@@ -122,6 +123,18 @@ class WorkersTest {
     }
 
     @Test
+    void a_flood_yields_to_a_client_that_began_before_it_unless_processors_are_idle() {
+        usage.noteActive("b");
+        usage.noteActive("a");
+        usage.charge("a", Duration.ofSeconds(1).toNanos());
+        assertThat(usage.mustYield("a")).isTrue();
+
+        isMachineBusy.set(false);
+
+        assertThat(usage.mustYield("a")).isFalse();
+    }
+
+    @Test
     void two_heavy_addresses_do_not_yield_to_each_other() {
         usage.charge("a", Duration.ofSeconds(3).toNanos());
         usage.charge("b", Duration.ofSeconds(2).toNanos());
@@ -134,7 +147,7 @@ class WorkersTest {
     @Test
     void a_route_counts_against_its_address_unless_it_serves_a_peer() {
         for (String address : List.of("peer", "stranger")) {
-            usage.charge(address, 599_999_999);  // just under a tenth of two processors for three seconds
+            usage.charge(address, 199_999_999);  // just under a tenth of two processors for a second
         }
 
         workers.run(new Request("peer", Client::exemptCurrent), Threads.PEER, 0, false, true);
