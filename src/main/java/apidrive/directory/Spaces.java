@@ -193,6 +193,13 @@ public final class Spaces {
         return held(account).stream().map(Held::name).toList();
     }
 
+    /** Returns the names of a caller's spaces, like {@link #of}. Throws UNAUTHENTICATED if its access has ended. */
+    public List<String> ofCaller(Caller caller) {
+        List<String> names = caller.account().map(this::of).orElse(List.of());
+        database.run(caller.actor()::requireAccess);
+        return names;
+    }
+
     /** Returns the account's own space, then those of its groups. */
     public List<Held> held(UUID account) {
         return database.rows(OF_ACCOUNT, row -> new Held(row.getString(1), row.getString(2),

@@ -93,7 +93,7 @@ record DavTree(DavQueries queries, Caller caller) {
             return ways(folder).map(path -> FilePath.parse(path.space(), ""));
         }
         if (folder.equals(ROOT)) {
-            Set<String> spaces = new LinkedHashSet<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
+            Set<String> spaces = new LinkedHashSet<>(queries.spaces().ofCaller(caller));
             ways(folder).map(FilePath::space).forEach(spaces::add);
             if (!queries.policies().current().isPrivate()) {
                 spaces.add("public");

@@ -580,6 +580,18 @@ class ResetTest {
     }
 
     @Test
+    void a_listing_of_the_spaces_whose_body_arrives_after_the_reset_fails() throws IOException {
+        String token = credential(invite(admin, "late-listing"), "token");
+        String body = "<propfind xmlns='DAV:'><allprop/></propfind>";
+
+        try (Socket listing = begin("PROPFIND /dav/", token, body)) {
+            reset("late-listing");
+
+            assertThat(finish(listing, body)).contains(" 503");  // like each listing that is aborted
+        }
+    }
+
+    @Test
     void importing_a_revoked_token_does_not_revive_its_slow_upload() throws IOException {
         TestClient thief = inviteAdministrator("rex");
         String token = credential(thief, "token");
@@ -1276,7 +1288,7 @@ class ResetTest {
         Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort());
         socket.getOutputStream().write((request + " HTTP/1.1\r\nHost: " + node.uri("").getAuthority()
                 + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\nConnection: close\r\n"
-                + "Expect: 100-continue\r\nContent-Length: " + body.length() + "\r\n\r\n")
+                + "Depth: 1\r\nExpect: 100-continue\r\nContent-Length: " + body.length() + "\r\n\r\n")
                 .getBytes(StandardCharsets.UTF_8));
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
