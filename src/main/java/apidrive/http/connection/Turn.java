@@ -24,20 +24,16 @@ final class Turn {
     private static final Duration FURTHER_LENGTH = Duration.ofMillis(200);
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** The queues for the first and the further turns of one group of routes. */
-    record Queues(FairQueue first, FairQueue further, ProcessorUsage usage) {
-    }
-
     private final AtomicReference<FairQueue.Ticket> ticket = new AtomicReference<>();
     private volatile Thread thread;
     private volatile long expiresAt;
     // Only the route's thread uses these.
-    private Queues queues;
+    private TurnQueues queues;
     private long processorTimeAtBegin;
     private long checkedAt;
 
     /** Call this on the route's thread. */
-    void begin(FairQueue.Ticket first, Queues ofGroup) {
+    void begin(FairQueue.Ticket first, TurnQueues ofGroup) {
         queues = ofGroup;
         thread = Thread.currentThread();
         hold(first, FIRST_LENGTH);
@@ -58,7 +54,7 @@ final class Turn {
     /** Whether this is the route's thread, and it needs a further turn to go on. */
     boolean needsNext(Client client) {
         return thread == Thread.currentThread()
-                && (isSliceUsed() || ticket.get() == null && queues.usage().mustYield(client.address()));
+                && (isSliceUsed() || ticket.get() == null && queues.insteadOfFirst(client).isPresent());
     }
 
     /** Counts the processor time of the current slice against the client. Call this on the route's thread. */
@@ -77,9 +73,7 @@ final class Turn {
     void resume(Client client) {
         if (thread == Thread.currentThread() && ticket.get() == null) {
             await(client, queues.first());
-            if (queues.usage().mustYield(client.address())) {  // a burst shows its usage only during the wait
-                awaitNext(client);
-            }
+            queues.insteadOfFirst(client).ifPresent(queue -> await(client, queue));
         }
     }
 

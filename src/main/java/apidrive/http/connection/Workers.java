@@ -12,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
@@ -42,10 +40,6 @@ final class Workers {
     /** In addition to those for downloads. A route may wait with a page of a list. */
     private static final Reserve WITHOUT_BODY = new Reserve(8 << 20, 32, 224);
     private static final int SMALL_BODY_BYTES = 4_096;  // counts as none
-    /** For each address. Fewer would slow down clients whose requests wait for commits. */
-    private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
-    /** For each address and group. One credential has a third at least, so it can always use all processors. */
-    private static final int FURTHER_TURNS = 3 * Runtime.getRuntime().availableProcessors();
     private static final int RESTRICTED_THREADS = 12;  // for all restricted addresses together
     private static final Duration RESTRICTED_TIME = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -78,15 +72,14 @@ final class Workers {
     private final FairQueue restricted = new FairQueue(RESTRICTED_THREADS, FairQueue.UNLIMITED);
     private final Set<String> restrictedAddresses = Collections.newSetFromMap(Caffeine.newBuilder()
             .expireAfterWrite(RESTRICTED_TIME).executor(Runnable::run).<String, Boolean>build().asMap());
-    private final Map<Threads, Turn.Queues> turns;
+    private final Map<Threads, TurnQueues> turns;
     private final ProcessorUsage usage;
 
     /** {@code threads} must start each task at once. */
     Workers(Executor threads, NodeConfig.Objects limits, long heapBytes, ProcessorUsage usage) {
         this.threads = threads;
         this.usage = usage;
-        this.turns = Stream.of(Threads.values()).collect(Collectors.toUnmodifiableMap(group -> group,
-                group -> new Turn.Queues(FairQueue.perAddress(TURNS), FairQueue.perAddress(FURTHER_TURNS), usage)));
+        this.turns = TurnQueues.byGroup(usage);
         this.uploads = new FairQueue(limits.uploads() + WITH_BODY.threads(heapBytes), FairQueue.UNLIMITED);
         this.others = new FairQueue(limits.downloads() + WITHOUT_BODY.threads(heapBytes), FairQueue.UNLIMITED);
     }
@@ -124,7 +117,7 @@ final class Workers {
     /** Runs the route on the container's thread, if its group allows that and it need not wait. */
     private boolean runOnThisThread(Task exchange, Threads group) {
         if (group != Threads.CHUNK) {
-            return (group == Threads.HEALTH || group == Threads.PEER) && runIfTurnIsFree(exchange, group);
+            return !group.servesClients() && runIfTurnIsFree(exchange, group);
         }
         if (!containerThreads.tryAcquire()) {
             return false;
@@ -137,8 +130,8 @@ final class Workers {
     }
 
     private boolean runIfTurnIsFree(Task exchange, Threads group) {
-        FairQueue queue = usage.mustYield(exchange.address()) ? turns.get(group).further() : turns.get(group).first();
-        FairQueue.Ticket turn = queue.enter(Optional.of(exchange));
+        TurnQueues queues = turns.get(group);
+        FairQueue.Ticket turn = queues.insteadOfFirst(exchange).orElse(queues.first()).enter(Optional.of(exchange));
         if (!turn.admitted().isDone()) {
             turn.release();
             return false;
@@ -157,18 +150,14 @@ final class Workers {
         })));
     }
 
-    /** Decides only after the wait, so that a flood that is queued already yields at once. */
     private void takeTurn(Task exchange, Threads group, Consumer<FairQueue.Ticket> whenAdmitted) {
-        enter(exchange, turns.get(group).first(), first -> {
-            if (usage.mustYield(exchange.address())) {
-                enter(exchange, turns.get(group).further(), further -> {
+        TurnQueues queues = turns.get(group);
+        enter(exchange, queues.first(), first -> queues.insteadOfFirst(exchange).ifPresentOrElse(
+                queue -> enter(exchange, queue, further -> {
                     first.release();
                     whenAdmitted.accept(further);
-                });
-            } else {
-                whenAdmitted.accept(first);
-            }
-        });
+                }),
+                () -> whenAdmitted.accept(first)));
     }
 
     private void enter(Task exchange, FairQueue queue, Consumer<FairQueue.Ticket> whenAdmitted) {
@@ -178,7 +167,7 @@ final class Workers {
     }
 
     private void work(Task exchange, Threads group, boolean isWorker, FairQueue.Ticket turn) {
-        if (group != Threads.HEALTH && group != Threads.PEER) {  // these also arrive on an unused drive
+        if (group.servesClients()) {  // the others also arrive on an unused drive
             usage.noteActive(exchange.address());
         }
         exchange.turn().begin(turn, turns.get(group));

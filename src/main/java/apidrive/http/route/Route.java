@@ -17,7 +17,14 @@ public record Route(String path, Server server, Callers callers, Threads threads
      * The group of threads. {@code HEALTH}, {@code PEER} and {@code CHUNK} may run on the container's thread, so their
      * routes must build their answers in memory.
      */
-    public enum Threads { HEALTH, PEER, CHUNK, ADMIN, CLIENT }
+    public enum Threads {
+        HEALTH, PEER, CHUNK, ADMIN, CLIENT;
+
+        /** False for the requests of monitors and of other nodes. */
+        public boolean servesClients() {
+            return this != HEALTH && this != PEER;
+        }
+    }
 
     /**
      * What pages of other origins may do: nothing; read, and write if the settings list them; both; or what the

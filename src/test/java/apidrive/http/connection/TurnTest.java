@@ -16,7 +16,7 @@ class TurnTest {
     private final FairQueue first = new FairQueue(1, FairQueue.UNLIMITED);
     private final FairQueue further = new FairQueue(1, FairQueue.UNLIMITED);
     private final ProcessorUsage usage = new ProcessorUsage(2, () -> 0, () -> true);
-    private final Turn.Queues queues = new Turn.Queues(first, further, usage);
+    private final TurnQueues queues = new TurnQueues(first, further, usage);
 
     @Test
     void a_route_that_has_used_its_time_slice_waits_for_a_further_turn() {

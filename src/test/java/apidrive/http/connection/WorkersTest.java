@@ -116,6 +116,7 @@ class WorkersTest {
         assertThat(runStarted()).isEqualTo(2 * Runtime.getRuntime().availableProcessors());
 
         nanoTime.addAndGet(Duration.ofSeconds(6).toNanos());
+        usage.charge("a", Duration.ofSeconds(10).toNanos());
         for (int round = 0; round < 8 && started.size() < turns; round++) {
             runStarted();
         }
@@ -132,6 +133,19 @@ class WorkersTest {
         isMachineBusy.set(false);
 
         assertThat(usage.mustYield("a")).isFalse();
+    }
+
+    @Test
+    void a_heavy_address_gains_no_turns_by_mixing_files_and_chunks() {
+        usage.charge("a", Duration.ofSeconds(10).toNanos());
+        usage.noteActive("b");
+        int few = runStarted();
+
+        workers.run(new Request("a"), Threads.CHUNK, 0, false, false);
+        assertThat(started).hasSize(few);
+        workers.run(new Request("a"), Threads.ADMIN, 0, false, false);
+        workers.run(new Request("a"), Threads.PEER, 0, false, false);
+        assertThat(started).hasSize(few + 2);
     }
 
     @Test
