@@ -37,6 +37,7 @@ import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.common.batch.RateMeter;
 import apidrive.common.batch.Throttle;
 import apidrive.common.job.Futures;
 import apidrive.common.job.Job;
@@ -85,7 +86,7 @@ public final class HealJob implements Job {
     private final Lease lease;
     private final AtomicLong healed = new AtomicLong();
     private final AtomicLong healedBytes = new AtomicLong();
-    private final RateMeter rate = new RateMeter();
+    private final RateMeter rate = new RateMeter(Duration.ofMinutes(1));
     private final AtomicBoolean hasMissedRelease = new AtomicBoolean();
     private Instant lastStepAt = Instant.MAX;
 
@@ -288,7 +289,7 @@ public final class HealJob implements Job {
         if (refusal.isEmpty()) {
             healed.incrementAndGet();
             healedBytes.addAndGet(bytes);
-            rate.add(1, now);
+            rate.add(1, () -> now);
             LOG.debug("chunk healed on={}", task.hint().node());
             return true;
         }

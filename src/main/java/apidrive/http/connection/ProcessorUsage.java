@@ -2,12 +2,15 @@ package apidrive.http.connection;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import com.github.benmanes.caffeine.cache.Cache;
+import apidrive.common.batch.RateMeter;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Range;
 import com.sun.management.OperatingSystemMXBean;
@@ -21,32 +24,36 @@ final class ProcessorUsage {
     private static final double HEAVY_USAGE = 0.1;
     private static final double BUSY_LOAD = 0.75;
     private static final Duration LOAD_INTERVAL = Duration.ofMillis(200);
-    private static final double TIME_CONSTANT_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final Duration TIME_CONSTANT = Duration.ofSeconds(1);
     /** How long an address counts as active after one of its routes has begun. */
     private static final long ACTIVE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_ADDRESSES = 10_000;
 
-    private record Usage(String address, double average, long measuredAt) {
-        double at(long now) {
-            return average * Math.exp((measuredAt - now) / TIME_CONSTANT_NANOS);
+    /** A route that began while its address was not heavy. {@code usage} is that of the address at that time. */
+    private record Start(String address, double usage, long nanoTime) {
+    }
+
+    /** The last starts of two different addresses. */
+    private record LastStarts(Start last, Start before) {
+        Start otherThan(String address) {
+            return last.address().equals(address) ? before : last;
         }
     }
 
     private final int processors;
     private final LongSupplier nanoTime;
     private final BooleanSupplier isMachineBusy;
-    private final Cache<String, Usage> byAddress =
-            Caffeine.newBuilder().maximumSize(MAX_ADDRESSES).executor(Runnable::run).build();
-    /** The last two addresses that began a route while they were not heavy. */
-    private volatile Usage lastActive;
-    private volatile Usage activeBefore;
+    /** In nanoseconds of processor time per second. */
+    private final LoadingCache<String, RateMeter> byAddress = Caffeine.newBuilder().maximumSize(MAX_ADDRESSES)
+            .executor(Runnable::run).build(address -> new RateMeter(TIME_CONSTANT));
+    private final AtomicReference<LastStarts> starts;
 
     ProcessorUsage(int processors, LongSupplier nanoTime, BooleanSupplier isMachineBusy) {
         this.processors = processors;
         this.nanoTime = nanoTime;
         this.isMachineBusy = isMachineBusy;
-        this.lastActive = new Usage("", 0, nanoTime.getAsLong() - ACTIVE_NANOS);
-        this.activeBefore = lastActive;
+        Start longAgo = new Start("", 0, nanoTime.getAsLong() - ACTIVE_NANOS);
+        this.starts = new AtomicReference<>(new LastStarts(longAgo, longAgo));
     }
 
     /** In a container, the load is that of the container. An unknown load counts as busy. */
@@ -58,20 +65,15 @@ final class ProcessorUsage {
     }
 
     /** Notes that a route of this address begins. */
-    synchronized void noteActive(String address) {
+    void noteActive(String address) {
         if (!isHeavy(address)) {
-            long now = nanoTime.getAsLong();
-            if (!lastActive.address().equals(address)) {
-                activeBefore = lastActive;
-            }
-            lastActive = new Usage(address, usage(address, now), now);
+            Start start = new Start(address, usage(address), nanoTime.getAsLong());
+            starts.updateAndGet(known -> new LastStarts(start, known.otherThan(address)));
         }
     }
 
     void charge(String address, long processorNanos) {
-        Usage added = new Usage(address, processorNanos / TIME_CONSTANT_NANOS / processors, nanoTime.getAsLong());
-        byAddress.asMap().merge(address, added, (before, more) ->
-                new Usage(address, before.at(more.measuredAt()) + more.average(), more.measuredAt()));
+        byAddress.get(address).add(processorNanos, this::now);
     }
 
     /** Whether this address should run few routes. On idle processors, that would only slow it down. */
@@ -81,15 +83,18 @@ final class ProcessorUsage {
 
     /** Whether this address uses over a tenth of the processors, and twice as much as another that is active. */
     private boolean isHeavy(String address) {
-        Usage last = lastActive;
-        Usage other = last.address().equals(address) ? activeBefore : last;
-        long now = nanoTime.getAsLong();
-        return now - other.measuredAt() < ACTIVE_NANOS
-                && usage(address, now) > Math.max(HEAVY_USAGE, 2 * other.average());
+        Start other = starts.get().otherThan(address);
+        return nanoTime.getAsLong() - other.nanoTime() < ACTIVE_NANOS
+                && usage(address) > Math.max(HEAVY_USAGE, 2 * other.usage());
     }
 
-    private double usage(String address, long now) {
-        Usage usage = byAddress.getIfPresent(address);
-        return usage == null ? 0 : usage.at(now);
+    private double usage(String address) {
+        RateMeter meter = byAddress.getIfPresent(address);
+        return meter == null ? 0 : meter.perSecond(now()) / 1e9 / processors;
+    }
+
+    /** Not the system's clock, which can jump. */
+    private Instant now() {
+        return Instant.EPOCH.plusNanos(nanoTime.getAsLong());
     }
 }
