@@ -20,8 +20,7 @@ record BackupModule(NodeContext context, StorageModules storage, PieceModule pie
     /** None in an open network, where strangers can sign calls too. */
     List<PeerRoute> peerRoutes() {
         MembershipModule network = storage.network();
-        NetworkCapacity capacity = new NetworkCapacity(network.membership(), network.view(), storage.local().service(),
-                context.config().network());
+        NetworkCapacity capacity = storage.objects().owners().networkCapacity();
         return !network.isClosed() ? List.of() : List.of(new RestoreRoute(storage.replication().chunks(),
                 network.view(), capacity, context.directory().connection()::state));
     }

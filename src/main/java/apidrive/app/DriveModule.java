@@ -140,8 +140,7 @@ final class DriveModule implements AutoCloseable {
                 new ChangeLimits(objects.owners().limits()), disk::room);
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
-        NetworkCapacity capacity =
-                new NetworkCapacity(network.membership(), network.view(), storage.local().service(), config.network());
+        NetworkCapacity capacity = objects.owners().networkCapacity();
         this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, disk, capacity,
                 config.chunks().slots() * Chunk.MAX_BYTES);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,

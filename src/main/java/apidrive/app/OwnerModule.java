@@ -66,6 +66,10 @@ final class OwnerModule {
         return limits;
     }
 
+    NetworkCapacity networkCapacity() {
+        return network;
+    }
+
     AccessCheckJob accessChecks() {
         return accessChecks;
     }
