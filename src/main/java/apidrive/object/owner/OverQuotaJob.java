@@ -43,6 +43,7 @@ public final class OverQuotaJob implements Job {
     private static final int STRANGER_FACTOR = 10;
     private static final Duration UPLOADS_COUNT_FOR = Duration.ofDays(30);
     private static final int MAX_CLIENTS = 20_000;
+    /** Repeats {@code directory.used_outside} as joins, because it reads all accounts once a second. */
     private static final String OVER_QUOTA = """
             WITH uploading (id, bytes) AS (SELECT * FROM unnest(?::text[], ?::bigint[])), taken AS (
                 SELECT name, account, stored + parts + %1$d * COALESCE(counted + added, 0)
