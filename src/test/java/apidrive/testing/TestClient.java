@@ -198,11 +198,11 @@ public final class TestClient {
         return get(path).text();
     }
 
-    /** Returns the value of the first metric whose line begins with {@code series}; NaN if there is none. */
+    /** Returns the value of the first metric whose line begins with {@code series}. Fails if there is none. */
     public double metric(String series) {
         return read("/metrics").lines().filter(line -> line.startsWith(series))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).findFirst()
-                .orElse(Double.NaN);
+                .orElseThrow(() -> new AssertionError("there is no metric " + series));
     }
 
     /** Sends a PUT, and returns the status. */
