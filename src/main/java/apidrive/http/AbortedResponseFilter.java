@@ -1,6 +1,7 @@
 package apidrive.http;
 
 import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.io.IOException;
 import java.util.function.BiFunction;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Closes the connection if an answer ends before its Content-Length. Unless a filter throws, the connection
  * may stay open, so the client would hang, or read the next answer as the rest of this one.
  * The resource cannot throw instead, because its problem document would be written into the body.
- * If no byte has been sent yet, the client gets 503 instead, and tries again.
+ * If no byte has been sent yet, the client gets 503 instead, and tries again; or 401 if its access has ended.
  */
 public final class AbortedResponseFilter extends HttpFilter {
     private static final Logger LOG = LoggerFactory.getLogger(AbortedResponseFilter.class);
@@ -49,10 +50,10 @@ public final class AbortedResponseFilter extends HttpFilter {
         } catch (ProblemException | SqlFailure e) {
             LOG.warn("answer aborted {}: {}", description,
                     e instanceof ProblemException refused ? refused.problem().title() : e.getMessage());
-            request.setAttribute(ABORTED, Boolean.TRUE);
+            request.setAttribute(ABORTED, e);
         } catch (RuntimeException e) {
             FailureLog.error(LOG, "answer aborted " + description, e);
-            request.setAttribute(ABORTED, Boolean.TRUE);
+            request.setAttribute(ABORTED, e);
         }
     }
 
@@ -67,7 +68,10 @@ public final class AbortedResponseFilter extends HttpFilter {
             throw new IOException("the answer ended before its Content-Length");
         }
         response.reset();
-        // Never the cause's own status: 404 for one missing item would tell a sync client that the folder is gone.
-        refusal.apply(NOT_READY.because("the answer could not be completed; try again"), request).write(response);
+        // No other status of the cause: 404 for one missing item would tell a sync client that the folder is gone.
+        RuntimeException shown = request.getAttribute(ABORTED) instanceof ProblemException cause
+                && UNAUTHENTICATED.matches(cause) ? cause
+                : NOT_READY.because("the answer could not be completed; try again");
+        refusal.apply(shown, request).write(response);
     }
 }

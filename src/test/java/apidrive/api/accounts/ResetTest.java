@@ -587,7 +587,7 @@ class ResetTest {
         try (Socket listing = begin("PROPFIND /dav/", token, body)) {
             reset("late-listing");
 
-            assertThat(finish(listing, body)).contains(" 503");  // like each listing that is aborted
+            assertThat(finish(listing, body)).contains(" 401");
         }
     }
 
