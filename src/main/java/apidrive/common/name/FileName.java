@@ -37,8 +37,10 @@ public final class FileName {
         if (text.indexOf('\0') >= 0) {
             throw MALFORMED.because("a name cannot contain U+0000");
         }
-        if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
-            throw MALFORMED.because("a name cannot contain half of a surrogate pair, which UTF-8 cannot encode");
+        for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
+            if (Character.getType(text.codePointAt(at)) == Character.SURROGATE) {
+                throw MALFORMED.because("a name cannot contain half of a surrogate pair, which UTF-8 cannot encode");
+            }
         }
     }
 
