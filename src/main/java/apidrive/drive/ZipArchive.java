@@ -62,7 +62,7 @@ public final class ZipArchive implements AutoCloseable {
         reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum());
         Set<String> missing = new HashSet<>(selection);
         drive.listAll(folder, "", false).takeWhile(entry -> !missing.isEmpty()).forEach(entry -> {
-            Client.current().ifPresent(Client::shareProcessors);
+            Client.yieldOrStop();
             if (missing.remove(entry.path())) {
                 add(entry);
                 if (entry.isFolder()) {
@@ -100,7 +100,7 @@ public final class ZipArchive implements AutoCloseable {
     }
 
     private void add(Entry entry) {
-        Client.current().ifPresent(Client::shareProcessors);  // nothing is sent yet
+        Client.yieldOrStop();  // nothing is sent yet
         String path = entry.path();
         String name = names.assign(path, suffix(entry));  // numbers for equal names can make it much longer
         reserve(ENTRY_BYTES + CHARACTER_BYTES * Math.max(path.length(), name.length()));

@@ -1,6 +1,5 @@
 package apidrive.api.dav;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -274,10 +273,7 @@ public final class Xml {
 
         @Override
         public int read(byte[] into, int offset, int length) {
-            Client.current().ifPresent(Client::shareProcessors);
-            if (Client.current().filter(Client::isGone).isPresent()) {
-                throw BUSY.because("the request was cancelled");
-            }
+            Client.yieldOrStop();
             return super.read(into, offset, Math.min(length, MAX_READ));
         }
     }

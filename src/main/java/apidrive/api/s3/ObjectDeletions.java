@@ -65,7 +65,7 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
 
     /** If the directory refuses the batch, deletes its keys one by one, so that each gets its own result. */
     private List<XmlElement> delete(List<Deletion> batch) {
-        Client.current().ifPresent(Client::shareProcessors);
+        Client.yieldOrStop();
         try {
             Iterator<Optional<String>> markers = storage.deletions().delete(batch, call.caller()).iterator();
             return batch.stream().map(one -> deleted(one, markers.next())).toList();

@@ -62,6 +62,17 @@ public interface Client {
         }
     }
 
+    /**
+     * Lets this thread's request {@linkplain #shareProcessors wait for its turn}, and throws BUSY if its client is
+     * gone. Call it in long loops that may end halfway, and never while cleaning up or holding locks.
+     */
+    static void yieldOrStop() {
+        current().ifPresent(Client::shareProcessors);
+        if (current().filter(Client::isGone).isPresent()) {
+            throw BUSY.because("the request was cancelled");
+        }
+    }
+
     /** Frees the rest of this thread's request from the shares of a client. A peer acts for many clients. */
     static void exemptCurrent() {
         current().ifPresent(Client::endTurn);
