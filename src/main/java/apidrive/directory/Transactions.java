@@ -19,7 +19,6 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
-import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
@@ -34,8 +33,6 @@ import apidrive.directory.right.Right;
 public final class Transactions {
     /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
     private static final Duration TRANSFER_STATEMENT = Duration.ofMinutes(10);
-    /** Applies default retention now: for a large folder, it would take longer than a commit may. */
-    private static final String RUN_DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE";
 
     /** What a transaction does that changes two spaces. */
     @FunctionalInterface
@@ -140,8 +137,13 @@ public final class Transactions {
 
     private <T> T run(Change change, FilePath path, Change.Work<T> work) throws SQLException {
         try {
-            return countingWrites(List.of(change), path, connection ->
-                    TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change)));
+            return countingWrites(List.of(change), path, open -> TimeLimit.run(open, TimeLimit.OF_REQUEST, same -> {
+                T result = work.on(change);
+                if (path.isFolder()) {  // object lock has a trigger for each file
+                    TimeLimit.runDeferredTriggers(same);
+                }
+                return result;
+            }));
         } finally {
             if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
                 writeBudget.addLockTime(change.caller().owner().id(), Duration.between(change.now(), clock.instant()));
@@ -204,7 +206,8 @@ public final class Transactions {
             Change target = begin(connection, true, to, caller, time);
             countingWrites(List.of(source, target), from, open -> TimeLimit.extend(open, TRANSFER_STATEMENT, same -> {
                 work.on(source, target);
-                return Sql.run(same, RUN_DEFERRED_TRIGGERS);
+                TimeLimit.runDeferredTriggers(same);
+                return null;
             }));
             CancellableWork.end(connection);
             checkTransfer(charges, source, from, target, to);

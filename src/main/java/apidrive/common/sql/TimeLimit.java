@@ -78,6 +78,17 @@ public final class TimeLimit {
         }
     }
 
+    /**
+     * Runs the deferred triggers of the transaction now, and all later ones at once. Call it after work on many rows,
+     * because PostgreSQL applies no statement timeout to the triggers that a commit runs.
+     */
+    public static void runDeferredTriggers(Connection connection) throws SQLException {
+        check();
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET CONSTRAINTS ALL IMMEDIATE");
+        }
+    }
+
     /** Replaces the timeout of each statement, until the transaction ends. */
     public static void setStatementTimeout(Connection connection, Duration timeout) throws SQLException {
         try (Statement statement = connection.createStatement()) {

@@ -7,6 +7,7 @@ import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SchemaVersion;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 
 /**
  * Restores the dump of this build or of any earlier one. The rows go into the tables that they were dumped from, and
@@ -15,8 +16,6 @@ import apidrive.common.sql.Sql;
  */
 public record DumpRestore(Dump dump, Migrations migrations) {
     private static final String DROP_SCHEMA = "DROP SCHEMA directory CASCADE";
-    /** A table with waiting triggers cannot be altered. */
-    private static final String RUN_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE";
 
     /** Restores with the migrations of this build. */
     public DumpRestore(Dump dump) {
@@ -49,7 +48,7 @@ public record DumpRestore(Dump dump, Migrations migrations) {
             dump.load(owner);
             Adoption.advanceSequences(owner, 1);  // a migration may add rows
         }
-        Sql.run(owner, RUN_TRIGGERS);
+        TimeLimit.runDeferredTriggers(owner);  // a table with waiting triggers cannot be altered
         migrations.apply(owner, runner);
     }
 

@@ -114,11 +114,7 @@ final class Batch {
         Duration limit = size == 1 ? TimeLimit.OF_REQUEST : MAX_TIME;
         try {
             TimeLimit.setStatementTimeout(connection, limit);
-            int succeeded = TimeLimit.run(connection, limit, same -> switch (steps.get(0).kind()) {
-                case LEAVE, PLACE -> move(steps);
-                case TRASH -> trash(steps);
-                case REVERT -> revert(steps);
-            });
+            int succeeded = TimeLimit.run(connection, limit, same -> apply(steps));
             TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
             return succeeded;
         } catch (SQLException e) {
@@ -128,6 +124,17 @@ final class Batch {
             }
             throw e;
         }
+    }
+
+    /** Returns how many steps have succeeded. All have the same kind. */
+    private int apply(List<Step> steps) throws SQLException {
+        int succeeded = switch (steps.get(0).kind()) {
+            case LEAVE, PLACE -> move(steps);
+            case TRASH -> trash(steps);
+            case REVERT -> revert(steps);
+        };
+        TimeLimit.runDeferredTriggers(connection);
+        return succeeded;
     }
 
     /** An entry that a client has deleted or moved away meanwhile needs no step. */

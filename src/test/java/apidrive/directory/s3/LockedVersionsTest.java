@@ -124,6 +124,29 @@ class LockedVersionsTest extends RowsOnly {
     }
 
     @Test
+    void rolls_back_the_copy_of_a_folder_whose_default_retention_takes_too_long() {
+        put(ada, "ada/folder/file", 10);
+        setDefaultRetention();
+        database.execute("""
+                CREATE FUNCTION directory.slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    SET LOCAL statement_timeout = '1s';
+                    PERFORM pg_sleep(3) WHERE NEW.retain_until IS NOT NULL;
+                    RETURN NULL;
+                END $$;
+                CREATE TRIGGER slow AFTER INSERT OR UPDATE ON directory.version
+                    FOR EACH ROW EXECUTE FUNCTION directory.slow()""");
+
+        try {
+            assertThatThrownBy(() -> directory.copy(path("ada/folder/"), Optional.empty(), path("ada/vault/copy/"),
+                    ada, NONE, false)).hasStackTraceContaining("statement timeout");
+        } finally {
+            database.execute("DROP FUNCTION directory.slow CASCADE");
+        }
+
+        assertThat(keys.find(key("copy/file"), Optional.empty(), ada)).isEmpty();
+    }
+
+    @Test
     void gives_the_default_retention_to_whatever_is_written_copied_or_moved_into_the_bucket() {
         put(ada, "ada/vault/old", 10);
         List.of("ada/in/a", "ada/copied/a", "ada/single", "ada/stays").forEach(file -> put(ada, file, 10));
