@@ -178,6 +178,11 @@ public final class FairQueue {
         chooseIdleClients().forEach(client -> client.cancel(BUSY.because("too many requests are waiting", RETRY)));
     }
 
+    /** Whether this ticket has one of the places; false for null. */
+    public synchronized boolean hasAdmitted(Ticket ticket) {
+        return running.contains(ticket);
+    }
+
     public synchronized int running() {
         return running.size();
     }

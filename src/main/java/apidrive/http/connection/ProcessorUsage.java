@@ -1,19 +1,14 @@
 package apidrive.http.connection;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 import apidrive.common.batch.RateMeter;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import com.google.common.base.Suppliers;
-import com.google.common.collect.Range;
-import com.sun.management.OperatingSystemMXBean;
 
 /**
  * Finds the addresses whose routes together take the processors from other clients, however short each route is. The
@@ -22,8 +17,6 @@ import com.sun.management.OperatingSystemMXBean;
 final class ProcessorUsage {
     /** It is low because PostgreSQL and other programs can leave the node only a part of the processors. */
     private static final double HEAVY_USAGE = 0.1;
-    private static final double BUSY_LOAD = 0.75;
-    private static final Duration LOAD_INTERVAL = Duration.ofMillis(200);
     private static final Duration TIME_CONSTANT = Duration.ofSeconds(1);
     /** How long an address counts as active after one of its routes has begun. */
     private static final long ACTIVE_NANOS = Duration.ofSeconds(5).toNanos();
@@ -56,12 +49,9 @@ final class ProcessorUsage {
         this.starts = new AtomicReference<>(new LastStarts(longAgo, longAgo));
     }
 
-    /** In a container, the load is that of the container. An unknown load counts as busy. */
     static ProcessorUsage ofThisMachine() {
-        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        Supplier<Double> load = Suppliers.memoizeWithExpiration(system::getCpuLoad, LOAD_INTERVAL);
-        return new ProcessorUsage(system.getAvailableProcessors(), System::nanoTime,
-                () -> !Range.closed(0.0, BUSY_LOAD).contains(load.get()));
+        return new ProcessorUsage(Runtime.getRuntime().availableProcessors(), System::nanoTime,
+                new MachineLoad()::isBusy);
     }
 
     /** Notes that a route of this address begins. */

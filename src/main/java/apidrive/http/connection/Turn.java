@@ -14,7 +14,7 @@ import apidrive.common.job.Threads;
  * A request's place among the few of its client that may use the processors at a time. A route begins in a turn, and
  * gives it up before a long wait. A route that computes for long needs a further turn for each time slice. Those are
  * far fewer, because each keeps a processor busy. While its address {@linkplain ProcessorUsage#mustYield must yield},
- * a route also needs a further turn to begin, and at its first read or write after it has given one up. Thread-safe.
+ * a route needs a further turn to begin, and one that is running changes to a further turn soon. Thread-safe.
  */
 final class Turn {
     /** Of processor time. Small requests never use that much. */
@@ -30,12 +30,14 @@ final class Turn {
     // Only the route's thread uses these.
     private TurnQueues queues;
     private long processorTimeAtBegin;
+    private long chargedProcessorTime;
     private long checkedAt;
 
     /** Call this on the route's thread. */
     void begin(FairQueue.Ticket first, TurnQueues ofGroup) {
         queues = ofGroup;
         thread = Thread.currentThread();
+        chargedProcessorTime = THREADS.getCurrentThreadCpuTime();
         hold(first, FIRST_LENGTH);
     }
 
@@ -51,17 +53,25 @@ final class Turn {
         }
     }
 
-    /** Whether this is the route's thread, and it needs a further turn to go on. */
+    /** Whether this is the route's thread, and it needs a further turn to go on. Also charges it every 50 ms. */
     boolean needsNext(Client client) {
-        return thread == Thread.currentThread()
-                && (isSliceUsed() || ticket.get() == null && queues.insteadOfFirst(client).isPresent());
+        if (thread != Thread.currentThread()) {
+            return false;
+        }
+        if (System.nanoTime() - checkedAt < SLICE_NANOS) {  // reading the processor time costs a system call
+            return ticket.get() == null && queues.insteadOfFirst(client).isPresent();
+        }
+        checkedAt = System.nanoTime();
+        charge();  // among many busy threads, a slice takes seconds
+        return chargedProcessorTime - processorTimeAtBegin >= SLICE_NANOS
+                || queues.insteadOfFirst(client).filter(queue -> !queue.hasAdmitted(ticket.get())).isPresent();
     }
 
-    /** Counts the processor time of the current slice against the client. Call this on the route's thread. */
-    void charge(Client client) {
-        long total = THREADS.getCurrentThreadCpuTime();
-        queues.usage().charge(client.address(), total - processorTimeAtBegin);
-        processorTimeAtBegin = total;
+    /** Counts the processor time since the last call, except for an authenticated peer. For the route's thread. */
+    void charge() {
+        long used = THREADS.getCurrentThreadCpuTime() - chargedProcessorTime;
+        Client.current().ifPresent(client -> queues.usage().charge(client.address(), used));
+        chargedProcessorTime += used;
     }
 
     /** Waits behind the client's other requests for a further turn, or until the client is gone. */
@@ -79,7 +89,7 @@ final class Turn {
 
     /** The wait ends if the client is gone, because a thread of the container may then be waiting for the route. */
     private void await(Client client, FairQueue queue) {
-        charge(client);
+        charge();
         end();
         FairQueue.Ticket next = queue.enter(Optional.of(client));
         if (next.awaitWhile(() -> !client.isGone())) {
@@ -89,18 +99,10 @@ final class Turn {
         }
     }
 
-    private boolean isSliceUsed() {
-        if (System.nanoTime() - checkedAt < SLICE_NANOS) {
-            return false;  // reading the processor time costs a system call
-        }
-        checkedAt = System.nanoTime();
-        return THREADS.getCurrentThreadCpuTime() - processorTimeAtBegin >= SLICE_NANOS;
-    }
-
     private void hold(FairQueue.Ticket admitted, Duration length) {
         checkedAt = System.nanoTime();
         expiresAt = checkedAt + length.toNanos();
-        processorTimeAtBegin = THREADS.getCurrentThreadCpuTime();
+        processorTimeAtBegin = chargedProcessorTime;
         ticket.set(admitted);
     }
 }

@@ -175,7 +175,7 @@ final class Workers {
         try {
             exchange.runRoute(isWorker);
         } finally {
-            Client.current().ifPresent(exchange.turn()::charge);  // empty for an authenticated peer
+            exchange.turn().charge();
             Client.CURRENT.remove();
             exchange.endTurn();
         }

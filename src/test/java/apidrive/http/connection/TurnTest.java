@@ -7,11 +7,17 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
 import apidrive.common.batch.FixedClient;
+import apidrive.common.job.Threads;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TurnTest {
+    private static final Duration UNTIL_CHECK = Duration.ofMillis(60);
+
     private final FixedClient client = new FixedClient("a", "");
     private final FairQueue first = new FairQueue(1, FairQueue.UNLIMITED);
     private final FairQueue further = new FairQueue(1, FairQueue.UNLIMITED);
@@ -44,6 +50,36 @@ class TurnTest {
 
         assertThat(turn.needsNext(client)).isTrue();
         assertThat(needsOneBefore).isFalse();
+    }
+
+    @Test
+    void a_route_that_began_before_its_address_had_to_yield_moves_to_a_further_turn_once() {
+        Turn turn = new Turn();
+        turn.begin(first.enter(Optional.of(client)), queues);
+        usage.charge("a", Duration.ofSeconds(1).toNanos());
+        usage.noteActive("b");
+
+        Threads.sleep(UNTIL_CHECK);
+        boolean needsOne = turn.needsNext(client);
+        turn.awaitNext(client);
+        Threads.sleep(UNTIL_CHECK);
+
+        assertThat(turn.needsNext(client)).isFalse();
+        assertThat(needsOne).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_route_counts_against_its_address_while_it_runs_unless_it_serves_a_peer(boolean isPeer) {
+        usage.charge("a", 199_999_999);  // just under a tenth of two processors for a second
+        usage.noteActive("b");
+        Turn turn = new Turn();
+        turn.begin(first.enter(Optional.of(client)), queues);
+        Threads.sleep(UNTIL_CHECK);
+
+        Client.callAs(isPeer ? Optional.empty() : Optional.of(client), () -> turn.needsNext(client));
+
+        assertThat(usage.mustYield("a")).isNotEqualTo(isPeer);
     }
 
     @Test
