@@ -6,6 +6,7 @@ import static apidrive.common.problem.Problem.FILE_EXISTS;
 import java.io.IOException;
 import java.util.Optional;
 
+import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
@@ -78,6 +79,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         }
         Iterable<Entry> entries = services().listing().all(from, caller, "", true)::iterator;
         for (Entry entry : entries) {
+            Client.current().ifPresent(Client::shareProcessors);  // also for folders and empty files
             if (entry.isFolder()) {
                 services().directory().createFolder(to.resolve(entry.path()), caller);
             } else {
