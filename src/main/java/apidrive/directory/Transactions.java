@@ -206,7 +206,6 @@ public final class Transactions {
             Change target = begin(connection, true, to, caller, time);
             countingWrites(List.of(source, target), from, open -> TimeLimit.extend(open, TRANSFER_STATEMENT, same -> {
                 work.on(source, target);
-                TimeLimit.runDeferredTriggers(same);
                 return null;
             }));
             CancellableWork.end(connection);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.ChangeTarget;
@@ -67,6 +68,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
         target.log(arrival.event().withDetail(Event.OTHER_SPACE));
         MoveOrCopy.recordArrival(target, EntryPath.of(folder), List.of(), List.of());
+        TimeLimit.runDeferredTriggers(target.connection());  // default retention can take minutes
         MovedShares.lockAccounts(target.connection(), arrival.shares());
     }
 

@@ -16,10 +16,11 @@ import java.util.stream.IntStream;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.ObjectLock;
+import apidrive.directory.RowsOnly;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.history.HistoryJob;
-import apidrive.directory.RowsOnly;
+import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.rewind.Rewind;
 import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.secret.MasterKey;
@@ -144,6 +145,19 @@ class LockedVersionsTest extends RowsOnly {
         }
 
         assertThat(keys.find(key("copy/file"), Optional.empty(), ada)).isEmpty();
+    }
+
+    @Test
+    void a_move_from_another_space_applies_the_default_retention_within_its_own_work() {
+        put(bob, "bob/far/a", 10);
+        setDefaultRetention();
+
+        directory.transfer(path("bob/far/"), path("ada/vault/far/"), ADMINISTRATOR, (source, target) -> {
+            new CrossSpaceMove(path("bob/far/"), path("ada/vault/far/"), NONE, false).run(source, target);
+
+            assertThat(Sql.rows(target.connection(), "SELECT lock_mode FROM directory.version",
+                    row -> row.getString(1))).contains("COMPLIANCE");
+        });
     }
 
     @Test
