@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
@@ -26,6 +28,7 @@ import apidrive.common.placement.Placement;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.FilePath;
 
 /** The requests with which the owner of a space floods a node, and the files that they need. */
 final class FloodedRoutes {
@@ -35,6 +38,7 @@ final class FloodedRoutes {
     private static final int LARGE_BYTES = 512 << 10;  // every connection holds one such body
     private static final int BATCH = 16;
     private static final int RENEWALS = 1_000;
+    private static final int NOISE_PIXELS = 640;  // on each side
 
     private final Map<String, String> forgedSignature = new RequestSigner("default", Placement.DEFAULT_BITS,
             Optional.empty(), NodeKey.generate(new SecureRandom()), InstantSource.system())
@@ -59,6 +63,7 @@ final class FloodedRoutes {
         all.put("search in the documentation", number -> get("/docs/search.html?q=t+s+f+o+c+n+e+r"));
         all.put("thumbnail", number -> List.of(put("pictures/" + number, numbered(picture, number)),
                 get(OWN + "pictures/" + number + "?thumbnail=96").get(0)));
+        all.put("stored thumbnail of 1.6 MB", number -> get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS));
         all.put("zip", number -> get(OWN + "tree/0/?zip"));
         all.put("usage", number -> get(API + "account"));
         all.put("storage status", number -> get(API + "storage/spaces/ada"));
@@ -83,7 +88,25 @@ final class FloodedRoutes {
         all.put("peer call", number -> post("/api/peer/ping", "From", "stranger"));
         all.put("forged peer call", number ->
                 List.of(owner.request("POST", "/api/peer/exchange", forgedSignature, FileStore.TYPE, new byte[0])));
+        addCostlyDocuments(all);
+        List<Flood.Requests> mixed = Stream.of("S3 deletion of invalid keys", "chunk retrieval", "admin sign-in",
+                "forged peer call", "/health/ready").map(all::get).toList();
+        all.put("all groups of routes", number -> mixed.get((int) (number % mixed.size())).of(number));
         return all;
+    }
+
+    private void addCostlyDocuments(Map<String, Flood.Requests> all) {
+        String keys = repeat(1_000, "<Object><Key>" + "a/".repeat(FilePath.MAX_NAMES) + "%d</Key></Object>");
+        all.put("S3 deletion of invalid keys", number ->
+                List.of(owner.s3("POST", "tree?delete=", "<Delete>" + keys + "</Delete>")));
+        Map<String, String> preflight = Map.of("Origin", "http://127.0.0.1", "Access-Control-Request-Method", "GET",
+                "Access-Control-Request-Headers", repeat(100, "h%d,") + "h");
+        all.put("CORS preflight", number ->
+                List.of(owner.request("OPTIONS", "/s3/tree/0", preflight, FileStore.TYPE, new byte[0])));
+        byte[] namespaces = ("<propfind xmlns='DAV:'" + repeat(2_000, " xmlns:n%d='n'") + ">" + "<a/>".repeat(8_000)
+                + "</propfind>").getBytes(UTF_8);
+        all.put("XML namespaces", number ->
+                List.of(signed("PROPFIND", Protocol.DAV.root, "application/xml", namespaces)));
     }
 
     /** Stores the files in the space of {@code client}. */
@@ -94,12 +117,18 @@ final class FloodedRoutes {
         picture = jpeg.toByteArray();
         try (HttpConnection connection = new HttpConnection(owner.node().port())) {
             connection.exchange(put("download", random(LARGE_BYTES)));
+            connection.exchange(put("noise.png", noise()));
+            connection.exchange(get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS).get(0));
             for (int file = 0; file < FILES; file++) {
                 connection.exchange(put("tree/0/file" + file, random(1_024)));
             }
             for (int folder = 1; folder < 10; folder++) {
                 connection.exchange(copy("tree/0/", "tree/" + folder + "/"));
             }
+            connection.exchange(owner.s3("PUT", "tree?cors=", "<CORSConfiguration><CORSRule>"
+                    + "<AllowedOrigin>*</AllowedOrigin><AllowedMethod>GET</AllowedMethod>"
+                    + repeat(1_700, "<AllowedHeader>*%dx</AllowedHeader>")
+                    + "<AllowedHeader>*</AllowedHeader></CORSRule></CORSConfiguration>"));
             connection.exchange(newLink());
             link = URI.create(Format.JSON.readDocument(connection.body()).text("Url").orElseThrow()).getPath();
             connection.exchange(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536)));
@@ -153,6 +182,20 @@ final class FloodedRoutes {
 
     private byte[] signed(String method, String target, String type, byte[] body) {
         return owner.request(method, target, owner.basic(), type, body);
+    }
+
+    /** Returns a transparent picture, whose thumbnail cannot be compressed. */
+    private static byte[] noise() throws IOException {
+        BufferedImage image = new BufferedImage(NOISE_PIXELS, NOISE_PIXELS, BufferedImage.TYPE_4BYTE_ABGR);
+        image.getRaster().setDataElements(0, 0, NOISE_PIXELS, NOISE_PIXELS, random(4 * NOISE_PIXELS * NOISE_PIXELS));
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        ImageIO.write(image, "png", png);
+        return png.toByteArray();
+    }
+
+    /** Repeats a text, with 0, 1, 2 and so on for its {@code %d}. */
+    private static String repeat(int count, String text) {
+        return IntStream.range(0, count).mapToObj(text::formatted).collect(Collectors.joining());
     }
 
     private static byte[] batch() {

@@ -53,6 +53,13 @@ final class SpaceClient {
         return head(protocol, method, path, 0, NO_BODY);
     }
 
+    /** Returns a signed request to S3. A query in {@code path} must be sorted and encoded. */
+    byte[] s3(String method, String path, String xml) {
+        byte[] body = xml.getBytes(US_ASCII);
+        String sha256 = Hashing.sha256().hashBytes(body).toString();
+        return Bytes.concat(head(Protocol.S3, method, path, body.length, sha256), body);
+    }
+
     /** Returns a whole request to any route. */
     byte[] request(String method, String target, Map<String, String> headers, String type, byte[] body) {
         return Bytes.concat(head(method, target, headers, type, body.length), body);
