@@ -17,16 +17,20 @@ import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.sql.Disk;
 import apidrive.common.wire.NodeId;
 
 /** Estimates the room for files from the slots of the reachable nodes. */
 record NetworkCapacity(Membership membership, ClusterView view, ChunkService chunks, NodeConfig.Network settings)
         implements Supplier<Capacity> {
-    /** While a node is unreachable, all slots count: the restart of a large one must not shrink the limits. */
     @Override
     public Capacity get() {
-        int quorum = isComplete() ? Math.min(settings.ack(), view.size()) : 1;
-        return Capacity.of(nodes(), settings.copies(), quorum);
+        return forWrites(chunks.slots());
+    }
+
+    /** Like {@link #get}, but without the free slots of this node for which its disk has no room. */
+    Capacity limitedBy(Disk disk) {
+        return forWrites(chunks.slots().limitedTo(disk.room().orElse(Long.MAX_VALUE)));
     }
 
     /**
@@ -34,7 +38,7 @@ record NetworkCapacity(Membership membership, ClusterView view, ChunkService chu
      * that adding a small node deletes neither. Empty while a node is unreachable, which may have the free slots.
      */
     Optional<Capacity> ifComplete() {
-        return isComplete() ? Optional.of(Capacity.of(nodes(), settings.copies(), 1)) : Optional.empty();
+        return isComplete() ? Optional.of(Capacity.of(nodes(chunks.slots()), settings.copies(), 1)) : Optional.empty();
     }
 
     /** Returns the slots of each reachable node, as reported a few seconds ago. */
@@ -48,13 +52,19 @@ record NetworkCapacity(Membership membership, ClusterView view, ChunkService chu
         return slots;
     }
 
+    /** While a node is unreachable, all slots count: the restart of a large one must not shrink the limits. */
+    private Capacity forWrites(Slots own) {
+        int quorum = isComplete() ? Math.min(settings.ack(), view.size()) : 1;
+        return Capacity.of(nodes(own), settings.copies(), quorum);
+    }
+
     private boolean isComplete() {
         return view.unreachable().isEmpty();
     }
 
-    private Collection<Slots> nodes() {
+    private Collection<Slots> nodes(Slots own) {
         Map<NodeId, Slots> slots = slotsByNode(membership);
-        slots.put(membership.id(), chunks.slots());  // more recent than the last report
+        slots.put(membership.id(), own);  // more recent than the last report
         return slots.values();
     }
 

@@ -56,7 +56,8 @@ final class OwnerModule {
         BooleanSupplier isDirectoryUp = context.directory().connection()::isUp;
         this.deleted =
                 new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network, network::ifComplete);
-        this.overQuota = new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, network);
+        this.overQuota =
+                new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, () -> network.limitedBy(context.disk()));
         this.limits = new OwnerLimits(share, leases, new PeerUploads(membership.view(), membership.client()), usage,
                 deleted, overQuota, isDirectoryUp);
         this.accessChecks = new AccessCheckJob(isDirectoryUp);

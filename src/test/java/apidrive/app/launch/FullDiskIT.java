@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -37,6 +38,7 @@ class FullDiskIT {
     private static Path disk;
     private static WarProcess node;
     private static URI url;
+    private static String adminToken;
 
     @BeforeAll
     static void mountAndStart() throws Exception {
@@ -45,6 +47,7 @@ class FullDiskIT {
                 "mounting needs root");
         disk = mountPoint;
         start();
+        adminToken = node.output().replaceFirst("(?s).*/admin/#(\\S+).*", "$1");
     }
 
     @AfterAll
@@ -65,6 +68,7 @@ class FullDiskIT {
         startsAfterCrashWithoutFreeSpace();
         restoresItsReserveWhenTheDiskIsEnlarged();
         refusesRowsBeforeTheyFillTheDisk();
+        leavesTheLastRoomToThoseWithinTheirQuota();
     }
 
     private static void refusesUploadsBeforeTheyFillTheDisk() throws Exception {
@@ -138,6 +142,22 @@ class FullDiskIT {
 
         resize(1 << 30);
         owner().post(FILES + "renamed/?copy=copy/").ok();
+    }
+
+    private static void leavesTheLastRoomToThoseWithinTheirQuota() throws Exception {
+        TestClient administrator = owner().session(owner().json("POST", "/api/admin/session", "Token", adminToken));
+        administrator.ok("PUT", "/api/admin/policy", "DefaultQuota", 20 * FILE_BYTES);
+        TestClient eve = TestAccounts.invite(administrator, "eve");
+        TestClient ada = TestAccounts.invite(administrator, "ada");
+        for (int version = 0; version < 36; version++) {  // with the history, 64 MiB more than the quota
+            eve.put("/api/drive/files/eve/" + version / 2, bytes(version)).ok();
+        }
+
+        soon().untilAsserted(() -> {  // the write-ahead log may grow or shrink meanwhile
+            resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + MARGIN_BYTES + 10 * FILE_BYTES);
+            assertThat(eve.put("/api/drive/files/eve/more", new byte[20_000]).text()).contains("more than its quota");
+            assertThat(ada.put("/api/drive/files/ada/file", bytes(0)).status()).isEqualTo(201);
+        });
     }
 
     private static void start() throws Exception {
