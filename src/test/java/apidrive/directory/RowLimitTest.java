@@ -36,6 +36,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.dav.DeadProperties;
+import apidrive.directory.dav.Locks;
 import apidrive.directory.legacy.Annotations;
 import apidrive.directory.log.FoldJob;
 import apidrive.directory.log.VisibleLog;
@@ -488,6 +489,22 @@ class RowLimitTest {
         assertThatThrownBy(() -> directory.requireSource(path("large/"), copy, ada, Precondition.NONE, false))
                 .matches(NO_FREE_SLOT::matches);
         directory.requireSource(path("small/"), copy, ada, Precondition.NONE, false);
+    }
+
+    @Test
+    void on_a_full_disk_locks_that_are_released_again_use_the_allowance() {
+        put("file");
+        diskRoom = 0;
+        Locks locks = new Locks(directory);
+        Lock lock = new Lock(UUID.randomUUID(), path("file"), false, true, Lock.creator(ada),
+                Optional.of("x".repeat(100_000)), Lock.MAX_TIMEOUT);
+
+        assertThatThrownBy(() -> {
+            for (int i = 0; i < 20; i++) {
+                locks.create(lock, ada, Precondition.NONE);
+                locks.release(lock.path(), ada, lock.token());
+            }
+        }).matches(NO_FREE_SLOT::matches);
     }
 
     @Test
