@@ -8,6 +8,9 @@ import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { claimQuestion } from './claim.js';
 
+const ALSO_LOCKED = 'Locking a present or former administrator can also lock people who used a reset link in the '
+  + 'last 30 days. The audit log names them.';
+
 export const displayNameField = (value) =>
   field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });
 
@@ -75,7 +78,7 @@ export async function resetPassword(account, { reload }) {
       { type: 'checkbox', name: 'address', checked: true }, 'Check that this is the address of the right person.'),
     option('Lock the account now', { type: 'checkbox', name: 'lockOut' },
       'Choose this if an intruder may be using the account. Its password, keys, links and shares stop working, '
-      + 'and no e-mail is sent.'),
+      + `and no e-mail is sent. ${ALSO_LOCKED}`),
   ], [button('Cancel', dialog.close), submit('Create link')], async ({ address, lockOut }) => {
     showLink(dialog, await (address && !lockOut ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
       : api.post(`accounts/${Name}/password-link${lockOut ? '?lockOut=true' : ''}`)));
@@ -102,7 +105,7 @@ export function lockOutDeleted({ reload, notify }) {
   dialog.show(form([
     el('p', {}, 'The administrators that this account appointed, also through others, lose their rights until you '
       + 'keep them. Single sign-on is suspended too if they have changed it. An account that has this name now is '
-      + 'locked, and needs a new password.'),
+      + `locked, and needs a new password. ${ALSO_LOCKED}`),
     field('Name of the deleted account', { name: 'name', required: true, autocomplete: 'off' }),
   ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name }) => {
     const link = await api.post(`accounts/${encodeURIComponent(name.trim())}/password-link?lockOut=true`);

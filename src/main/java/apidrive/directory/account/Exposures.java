@@ -26,6 +26,8 @@ import apidrive.directory.origin.Suspension;
  * For the same reason, ordinary accounts are spared if the server stayed for 30 days before it was replaced.
  */
 public final class Exposures {
+    static final String END_ACCESS = "end-exposed-access";  // in the audit log
+
     private static final String RECORD_SIGN_IN = """
             INSERT INTO directory.exposure (account, sponsor, server)
             SELECT ?, unnest(server_sponsors), server FROM directory.provider WHERE id = ?
@@ -196,7 +198,7 @@ public final class Exposures {
         UUID session = actor.session().orElse(null);
         for (Exposed exposed : Sql.rows(connection, take, Exposed::of, key, actor.account().orElse(null))) {
             UUID account = Accounts.lockForRevocation(connection, exposed.name()).id();
-            Audit.recordSuccess(connection, actor, "end-exposed-access", exposed.name());
+            Audit.recordSuccess(connection, actor, END_ACCESS, exposed.name());
             Sql.run(connection, SET_RESET, account);
             Sessions.signOutAll(connection, account, actor.session());
             Sql.run(connection, END_CREDENTIALS, account, exposed.since(), actor.credential().orElse(null), session);

@@ -14,11 +14,15 @@ import apidrive.directory.account.Account;
  * @param account empty if it has been deleted
  */
 public record Sponsor(String name, Optional<UUID> account) {
+    /** Precedes the name in the exposure of an account that was reset, so that the rules for providers skip it. */
+    public static final String RESET_PREFIX = "reset by ";
+
     private static final String IS_REMEMBERED = """
             SELECT FROM (SELECT ?::text) AS given (wanted)
              WHERE EXISTS (SELECT FROM directory.account WHERE wanted = ANY (sponsors))
                 OR EXISTS (SELECT FROM directory.provider WHERE wanted = ANY (sponsors))
-                OR EXISTS (SELECT FROM directory.exposure WHERE wanted = sponsor)""";
+                OR EXISTS (SELECT FROM directory.exposure WHERE sponsor IN (wanted, '%s' || wanted))"""
+            .formatted(RESET_PREFIX);
 
     public static Sponsor of(Account account) {
         return new Sponsor(account.name(), Optional.of(account.id()));

@@ -2,6 +2,7 @@ package apidrive.api.accounts;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appoint;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,6 +96,18 @@ class PasswordMailTest {
         use(token, NEW, null).is(200);
         use(token, NEW, null).is(401);
         earlier.get("/api/drive/account").is(401);
+    }
+
+    @Test
+    void locking_an_administrator_ends_a_password_that_came_through_an_address_that_it_has_set() {
+        person("colleague");
+        appoint(admin, "locked").ok("PUT", ACCOUNTS + "/colleague", "Email", "takeover@example.org");
+        forget(stranger, "takeover@example.org").is(204);
+        TestClient taken = stranger.session(use(mailedToken("takeover@example.org"), NEW, null));
+
+        admin.ok("POST", ACCOUNTS + "/locked/password-link?lockOut=true");
+
+        taken.get("/api/drive/account").is(401);
     }
 
     @Test

@@ -1,0 +1,72 @@
+package apidrive.directory.account;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Sponsor;
+
+/**
+ * The existing accounts whose password an administrator could have chosen, with a reset link or through an e-mail
+ * address. A lock-out of that administrator within 30 days ends their access. Doing so at every reset was rejected:
+ * two administrators who reset each other would never both have a password. The calling method owns the transaction.
+ */
+final class Takeovers {
+    /**
+     * Only a link that another administrator or an operator has received ends the suspicion. An intruder in the
+     * account can get a mailed link or one for itself, which have no origin, or have its link kept in a review.
+     */
+    private static final String DELETE_EARLIER = """
+            DELETE FROM directory.exposure WHERE account = ? AND server = 'reset' AND EXISTS (
+                SELECT FROM directory.origin WHERE token = ? AND token_holder IS NOT DISTINCT FROM account)""";
+
+    /** An account without a password is no new one if it was locked out, or has had another way to sign in. */
+    private static final String RECORD = """
+            INSERT INTO directory.exposure (account, sponsor, server)
+            SELECT DISTINCT person.account, ? || unnest(giver.sponsors || giver.name), 'reset'
+              FROM directory.account AS person, directory.account AS giver
+             WHERE person.account = ? AND giver.account <> person.account
+               AND (? OR person.reset_at IS NOT NULL
+                    OR EXISTS (SELECT FROM directory.provider_link WHERE account = person.account)
+                    OR EXISTS (SELECT FROM directory.exposure WHERE account = person.account)
+                    OR EXISTS (SELECT FROM directory.origin WHERE account = person.account AND kind <> 'email'))
+               AND giver.account IN (
+                   SELECT unnest(ARRAY[account, token_holder]) FROM directory.origin WHERE token = ?
+                    UNION ALL
+                   SELECT account FROM directory.origin WHERE ? AND kind = 'email' AND target = ?)
+                ON CONFLICT (account, sponsor, server) DO UPDATE SET since = now()""";
+
+    private static final String TAKE = """
+            WITH taken AS (
+                DELETE FROM directory.exposure USING directory.account
+                 WHERE exposure.account = account.account AND sponsor = ? AND since > now() - interval '30 days'
+                   AND name <> ? AND account.account IS DISTINCT FROM ?::uuid
+                RETURNING name)
+            SELECT name FROM taken ORDER BY name""";
+
+    private Takeovers() {
+    }
+
+    /** Records who could have got the link with which a locked account sets its password. Call it before its use. */
+    static void record(Connection connection, Account account, Credential link) throws SQLException {
+        Sql.run(connection, DELETE_EARLIER, account.id(), link.id());
+        Sql.run(connection, RECORD, Sponsor.RESET_PREFIX, account.id(), account.hasPassword(), link.id(),
+                link.isMailed(), account.id());
+    }
+
+    /**
+     * Ends the access to the accounts that {@code sponsor} could have taken over, except that of the actor. Call it
+     * after the links of the sponsor and its appointees are suspended.
+     */
+    static void end(Connection connection, Sponsor sponsor, Audit.Actor actor) throws SQLException {
+        Audit.Actor unchecked = new Audit.Actor(actor.name(), actor.client());  // it may just have locked itself out
+        for (String name : Sql.rows(connection, TAKE, row -> row.getString(1), Sponsor.RESET_PREFIX + sponsor.name(),
+                sponsor.name(), Origins.personBehind(connection, actor).orElse(null))) {
+            Account account = Accounts.lockForRevocation(connection, name);
+            Audit.recordSuccess(connection, unchecked, Exposures.END_ACCESS, name);
+            new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package apidrive.api.accounts;
+
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.credential;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.reset;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** An administrator's intruder sets the passwords of colleagues. Then the robbed account is locked out. */
+class TakeoverTest {
+    private static final String ACCOUNTS = "/api/admin/accounts/";
+    private static final String OWN = "/api/drive/account";
+
+    private static TestNode node;
+    private static TestClient operator;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start();
+        operator = administrator(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void ends_the_password_credentials_and_links_in_an_account_that_was_taken_over() {
+        TestClient thief = appoint(operator, "ada");
+        invite(operator, "abe").write(FILES + "abe/file", "secret");
+        TestClient taken = reset(thief, "abe");
+        TestClient program = taken.signedOut().bearer(credential(taken, "token"));
+        String link = createLink(taken, "abe/file");
+
+        lockOut(operator, "ada");
+
+        taken.get(OWN).is(401);
+        program.get(FILES + "abe/file").is(401);
+        assertThat(taken.signedOut().get(link).status()).isIn(403, 404, 410);
+        taken.signedOut().json("POST", "/api/drive/jwt", "Name", "abe", "Password", PASSWORD).is(401);
+        assertThat(reset(operator, "abe").read(FILES + "abe/file")).isEqualTo("secret");
+    }
+
+    @Test
+    void follows_a_chain_of_administrators_also_if_they_reset_themselves_or_lock_the_owner_out_first() {
+        TestClient thief = appoint(operator, "bea");
+        appoint(operator, "ben");
+        invite(operator, "bob");
+        TestClient second = reset(reset(thief, "ben"), "ben");
+        lockOut(second, "bob");
+        TestClient third = reset(second, "bob");
+
+        lockOut(operator, "bea");
+
+        second.get(OWN).is(401);
+        third.get(OWN).is(401);
+    }
+
+    @Test
+    void spares_the_actor_new_accounts_old_resets_and_accounts_that_another_administrator_has_reset_since() {
+        TestClient robbed = appoint(operator, "dan");
+        appoint(operator, "actor");
+        List.of("old", "rescued").forEach(name -> invite(operator, name));
+        TestClient old = reset(robbed, "old");
+        node.directory().execute("UPDATE directory.exposure SET since = since - interval '31 days'");
+        reset(robbed, "rescued");
+        TestClient actor = reset(robbed, "actor");
+        List<TestClient> spared = List.of(old, reset(operator, "rescued"), invite(robbed, "newcomer"),
+                actor.signedOut().bearer(credential(actor, "token")));
+
+        lockOut(actor, "dan");
+
+        spared.forEach(person -> person.get(OWN).is(200));
+    }
+
+    @Test
+    void a_forgotten_password_ends_nothing_in_other_accounts_and_hides_nothing_from_a_later_lock_out() {
+        TestClient forgetful = appoint(operator, "eva");
+        invite(operator, "emil");
+        TestClient colleague = reset(forgetful, "emil");
+
+        reset(operator, "eva");
+        colleague.get(OWN).is(200);
+
+        lockOut(operator, "eva");
+        colleague.get(OWN).is(401);
+    }
+
+    @Test
+    void an_administrator_can_lock_their_own_account() {
+        TestClient robbed = appoint(operator, "fay");
+        invite(operator, "finn");
+        TestClient taken = reset(robbed, "finn");
+
+        lockOut(robbed, "fay");
+
+        taken.get(OWN).is(401);
+    }
+
+    private static void lockOut(TestClient actor, String name) {
+        actor.ok("POST", ACCOUNTS + name + "/password-link?lockOut=true");
+    }
+}
