@@ -135,7 +135,9 @@ class OriginalClientsIT {
         try (TestNode node = TestNode.start()) {
             TestClient web = TestClient.of(node);
             web.post("/blob/id000000", random(100));
+            // Without the setting, a trigger plans a scan of the empty table, and repeats it for each new row.
             node.database().execute("""
+                    SET enable_seqscan = off;
                     WITH first AS (SELECT * FROM directory.entry
                                      JOIN directory.version USING (space, entry, version, stored_at)
                                     WHERE key = 'id000000'),
@@ -145,7 +147,8 @@ class OriginalClientsIT {
                                    RETURNING entry)
                     INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
                     SELECT space, added.entry, version, content, media_type, metadata, stored_at
-                      FROM first, added""");
+                      FROM first, added;
+                    ANALYZE directory.entry, directory.version""");
             String list = web.get("/blobs").text();
             String[] ids = list.substring(2, list.length() - 2).split("\",\"");
             assertThat(ids).hasSize(100_000).isSorted().startsWith("id000000", "id000001").endsWith("id099999");
