@@ -134,6 +134,11 @@ public class Browser implements AutoCloseable {
         }
     }
 
+    public void emulate(Screen screen) {
+        size(screen.width(), 900);
+        colours(screen.scheme());
+    }
+
     public void size(int width, int height) {
         driver.executeCdpCommand("Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));

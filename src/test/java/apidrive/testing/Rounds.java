@@ -1,7 +1,7 @@
 package apidrive.testing;
 
 /**
- * How often tests with random input repeat: a few times, or many times with the system property
+ * How much work tests do, such as rounds of random input: a little, or much with the system property
  * {@code apidrive-test.thorough=true}.
  */
 public final class Rounds {

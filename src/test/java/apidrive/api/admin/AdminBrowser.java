@@ -8,6 +8,7 @@ import java.util.List;
 
 import apidrive.app.TestNode;
 import apidrive.testing.Browser;
+import apidrive.testing.Screen;
 import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
 
@@ -70,22 +71,19 @@ final class AdminBrowser extends Browser {
         return driver.findElements(By.cssSelector("#view tbody tr")).size();
     }
 
-    /**
-     * Takes screenshots of each view, wide and narrow, light and dark; returns the views that are empty or too wide.
-     */
+    /** Takes a screenshot of each view on each {@link Screen}; returns the views that are empty or too wide. */
     List<String> layoutProblems(List<String> views, String name) {
-        return List.of("light", "dark").stream().flatMap(scheme -> List.of(1280, 320).stream().flatMap(width -> {
-            colours(scheme);
-            size(width, 900);
+        return Screen.toCheck().stream().flatMap(screen -> {
+            emulate(screen);
             return views.stream().filter(view -> {
                 show(view);
                 if (view.equals("diagnostics/requests")) {
                     await("a sample", () -> !text().contains("The first sample comes"));
                 }
-                screenshot(name + "-" + view.replace('/', '-') + "-" + scheme + "-" + width);
+                screenshot(name + "-" + view.replace('/', '-') + "-" + screen);
                 return text().length() < 50
-                        || (Long) driver.executeScript("return document.documentElement.scrollWidth") > width;
-            }).map(view -> view + " at " + width);
-        })).toList();
+                        || (Long) driver.executeScript("return document.documentElement.scrollWidth") > screen.width();
+            }).map(view -> view + " on " + screen);
+        }).toList();
     }
 }

@@ -16,6 +16,7 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -224,21 +225,17 @@ class FilesPageIT {
 
     @Test
     void is_accessible_and_fits_a_phone() {
-        for (int width : List.of(1280, 390)) {
-            for (String scheme : List.of("light", "dark")) {
-                browser.colours(scheme);
-                browser.size(width, 900);
-                for (String view : List.of("files", "files/public/Photos/", "diagnostics/objects",
-                        "diagnostics/objects/" + text("Root"))) {
-                    browser.show(view);
-                    browser.await("numbers", () -> !browser.text().contains("…")
-                            && (!view.contains("objects/") || browser.text().contains("Every chunk")));
-                    browser.screenshot("admin-" + view.replaceAll("/|(?<=objects/).*", "-") + scheme + "-" + width);
-                    assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - "
-                            + "innerWidth"))
-                            .as("sideways scroll of " + view).isEqualTo(0L);
-                    assertThat(browser.violations()).as("%s, %s, %d", view, scheme, width).isEmpty();
-                }
+        for (Screen screen : Screen.toCheck()) {
+            browser.emulate(screen);
+            for (String view : List.of("files", "files/public/Photos/", "diagnostics/objects",
+                    "diagnostics/objects/" + text("Root"))) {
+                browser.show(view);
+                browser.await("numbers", () -> !browser.text().contains("…")
+                        && (!view.contains("objects/") || browser.text().contains("Every chunk")));
+                browser.screenshot("admin-" + view.replaceAll("/|(?<=objects/).*", "-") + screen);
+                assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth"))
+                        .as("sideways scroll of " + view).isEqualTo(0L);
+                assertThat(browser.violations()).as("%s on %s", view, screen).isEmpty();
             }
         }
         assertThat(browser.consoleWarnings()).isEmpty();

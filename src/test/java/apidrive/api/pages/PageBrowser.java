@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.logging.Level;
 import java.util.stream.Collectors;
 
 import apidrive.common.job.Threads;
 import apidrive.testing.Browser;
+import apidrive.testing.Screen;
+import com.google.common.collect.Lists;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
@@ -65,15 +66,14 @@ final class PageBrowser extends Browser {
         return (String) driver.executeScript("return document.body?.innerText ?? ''");
     }
 
-    /** Checks the page in dark colours on a small phone, and in light colours on a wide screen. */
+    /** Checks the page on each {@link Screen}, and ends on the light desktop. */
     void assertFitsAndIsAccessible(String name) {
-        for (int width : List.of(320, 1280)) {
-            size(width, 900);
-            colours(width == 320 ? "dark" : "light");
-            screenshot(name + "-" + width);
+        for (Screen screen : Lists.reverse(Screen.toCheck())) {
+            emulate(screen);
+            screenshot(name + "-" + screen);
             assertThat((Long) driver.executeScript("return document.documentElement.scrollWidth"))
-                    .as("width of " + name).isEqualTo(width);
-            assertThat(violations()).as("%s at %d", name, width).isEmpty();
+                    .as("width of " + name).isEqualTo(screen.width());
+            assertThat(violations()).as("%s on %s", name, screen).isEmpty();
         }
     }
 

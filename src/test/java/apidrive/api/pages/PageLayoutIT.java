@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import apidrive.testing.Reply;
+import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -20,21 +22,19 @@ import org.openqa.selenium.interactions.Actions;
 /** The layout and the response headers of the pages. Screenshots go to target/screenshots. */
 class PageLayoutIT extends PageFixture {
     @ParameterizedTest
-    @CsvSource({"wide, light, 1280, 900", "wide, dark, 1280, 900", "phone, light, 390, 844", "phone, dark, 390, 844",
-        "small, light, 320, 640"})
-    void is_accessible_and_never_wider_than_the_screen(String name, String scheme, int width, int height)
-    throws IOException {
-        browser.size(width, height);
-        browser.colours(scheme);
+    @MethodSource("apidrive.testing.Screen#toCheck")
+    void is_accessible_and_never_wider_than_the_screen(Screen screen) throws IOException {
+        browser.emulate(screen);
         browser.open(node.uri("/"));
-        browser.screenshot(name + "-" + scheme);
+        browser.screenshot("home-" + screen);
         assertFitsAndIsAccessible();
 
         try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
             browser.open(proxy.uri("/"));
             Path film = file("Summer film 2026.mp4", 20_000_000, 1);
             Path manifest = browser.put(film);
-            browser.choose("#share-input", file("Slides of the summer meeting, final version.pdf", 3_000_000, width));
+            browser.choose("#share-input",
+                    file("Slides of the summer meeting, final version.pdf", 3_000_000, screen.hashCode()));
             browser.awaitState("done");
             browser.choose("#get-input", Files.writeString(folder.resolve("holiday.apidrive"), "this is a letter"));
             browser.awaitState("failed");
@@ -53,9 +53,9 @@ class PageLayoutIT extends PageFixture {
             });
             browser.choose("#share-input", file("Waits.iso", 2_000_000, 9));
             browser.awaitState("waiting");
-            browser.choose("#put-input", file("Letters and drawings.zip", 24_000_000, width + scheme.length()));
+            browser.choose("#put-input", file("Letters and drawings.zip", 24_000_000, screen.hashCode() + 1));
             browser.await("a part is done", () -> browser.row().matches("(?s).*\\d of 24 MB.*MB/s.*"));
-            browser.screenshot(name + "-" + scheme + "-rows");
+            browser.screenshot("home-rows-" + screen);
             assertFitsAndIsAccessible();
             browser.press("Cancel");
             browser.open(node.uri("/"));  // otherwise the page would keep calling the closed proxy

@@ -23,12 +23,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.testing.Reply;
+import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
@@ -194,11 +195,9 @@ class ViewPageIT extends PageFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"wide, light, 1280, 900", "wide, dark, 1280, 900", "phone, dark, 390, 844"})
-    void it_is_accessible_and_never_wider_than_the_screen(String name, String scheme, int width, int height)
-            throws Exception {
-        browser.size(width, height);
-        browser.colours(scheme);
+    @MethodSource("apidrive.testing.Screen#toCheck")
+    void it_is_accessible_and_never_wider_than_the_screen(Screen screen) throws Exception {
+        browser.emulate(screen);
         for (String root : List.of(put("Sunset over the Ligurian coast, the third evening of our holiday.png",
                 "image/png", SampleFiles.picture()),
                 put("words.txt", "text/plain",
@@ -206,8 +205,7 @@ class ViewPageIT extends PageFixture {
                 put("archive.zip", "application/zip", new byte[5_000]))) {
             view(root);
             browser.clickOn("summary");
-            browser.screenshot("view-" + browser.find("#name").getText().replaceAll(".*\\.", "") + "-" + name + "-"
-                    + scheme);
+            browser.screenshot("view-" + browser.find("#name").getText().replaceAll(".*\\.", "") + "-" + screen);
             assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth"))
                     .as("sideways scroll")
                     .isEqualTo(0L);
