@@ -58,7 +58,7 @@ class KilledFreeingIT {
         }
         try (WarProcess node = begin("after")) {
             URI url = node.awaitUrl();
-            soon().untilAsserted(() -> {
+            Awaitility.await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
                 assertThat(counts.number(Counts.PINS)).isEqualTo(pins);
                 assertThat(counts.number(Counts.CHUNKS)).isEqualTo(pins);
                 assertThat(counts.number(Counts.DEFERRED_DELETES)).isZero();

@@ -21,17 +21,18 @@ import java.util.concurrent.TimeUnit;
 import apidrive.app.launch.WarProcess;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
+import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 
-/** Streams objects far larger than the node's heap, several at a time. */
+/** Streams objects larger than the node's heap, several at a time. */
 class MemoryIT {
     /** The 24 MB that an idle node uses, plus 64 MB. */
     private static final String HEAP = "-Xmx88m";
-    private static final long SIZE = 300L << 20;
+    private static final long SIZE = (long) Rounds.of(120, 300) << 20;
 
     @Test
-    void streams_two_300_mib_objects_through_a_small_heap() throws Exception {
+    void streams_two_large_objects_through_a_small_heap() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP,
                 WarProcess.OPTIMIZED, "-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path"),
                 "-Djava.util.logging.config.file=src/test/resources/logging.properties", SmallHeap.class.getName())
