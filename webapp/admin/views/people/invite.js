@@ -8,8 +8,8 @@ import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { claimQuestion } from './claim.js';
 
-const ALSO_LOCKED = 'Locking a present or former administrator can also lock people who used a reset link in the '
-  + 'last 30 days. The audit log names them.';
+export const ALSO_LOCKED = 'For a present or former administrator, this can also lock people who used a reset link '
+  + 'in the last 30 days. The audit log names them.';
 
 export const displayNameField = (value) =>
   field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });

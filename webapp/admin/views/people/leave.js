@@ -4,6 +4,7 @@ import { VERBATIM, button, field, form, openDialog, option, select, submit } fro
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
+import { ALSO_LOCKED } from './invite.js';
 
 const PAUSE = 1_500; // ms between two questions whether the files are deleted
 
@@ -31,7 +32,7 @@ export async function leave(person, { reload, notify }) {
     el('ul', { class: 'effects' }, effects(person, facts).map((text) => el('li', {}, text))),
     option('Suspend what they have set up', { type: 'checkbox', name: 'distrusted' },
       'Choose this if they should not keep access through a link. Their links, shares and the members that they added '
-      + 'then wait for a manager’s review.'),
+      + `then wait for a manager’s review. ${ALSO_LOCKED}`),
     progress,
   ], [button('Cancel', dialog.close), submit('Let them leave', 'danger')], async (values) => {
     for (const { Name } of managed.filter((group) => values[`manager:${group.Name}`])) {

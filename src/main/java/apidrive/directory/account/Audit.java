@@ -128,6 +128,15 @@ public final class Audit {
         add(connection, actor, action, subject, DONE);
     }
 
+    /**
+     * Records a side effect of an action in the same transaction. That action must check the actor's access; this
+     * method does not, because the action may have ended it.
+     */
+    static void recordSideEffect(Connection connection, Actor actor, String action, String subject)
+            throws SQLException {
+        add(connection, actor, action, subject, DONE);
+    }
+
     /** Records a wrong password or code. The caller's transaction must commit, although the request fails. */
     public static void recordRefusedSignIn(Connection connection, Actor actor, String means) throws SQLException {
         add(connection, actor, "sign-in", means, "refused");

@@ -1,8 +1,8 @@
 package apidrive.directory.account;
 
-import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
+import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,6 +14,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.SpacePurge;
 import apidrive.directory.Spaces;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Sponsor;
 import apidrive.directory.right.GroupRole;
 
@@ -148,6 +149,9 @@ public final class Departures {
     }
 
     private static Account lock(Connection connection, Leaver leaver, Audit.Actor actor) throws SQLException {
+        if (leaver.isDistrusted()) {
+            AccessFreeze.withAppointees(connection, leaver.name(), Origins.personBehind(connection, actor));
+        }
         Account person = Accounts.freezeAndLock(connection, leaver.name());
         if (preview(connection, person).isLastAdministrator()) {
             throw WOULD_LOCK_OUT.because("this is the last administrator; appoint another one first");
@@ -175,7 +179,7 @@ public final class Departures {
         Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
         if (leaver.isDistrusted()) {
             revocation.endEverything(true);
-            Exposures.endWithAppointees(connection, Sponsor.of(person), actor);
+            Takeovers.endWithExposures(connection, Sponsor.of(person), actor);
         } else {
             revocation.endCredentials();
         }

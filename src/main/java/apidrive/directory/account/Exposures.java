@@ -198,7 +198,7 @@ public final class Exposures {
         UUID session = actor.session().orElse(null);
         for (Exposed exposed : Sql.rows(connection, take, Exposed::of, key, actor.account().orElse(null))) {
             UUID account = Accounts.lockForRevocation(connection, exposed.name()).id();
-            Audit.recordSuccess(connection, actor, END_ACCESS, exposed.name());
+            Audit.recordSideEffect(connection, actor, END_ACCESS, exposed.name());
             Sql.run(connection, SET_RESET, account);
             Sessions.signOutAll(connection, account, actor.session());
             Sql.run(connection, END_CREDENTIALS, account, exposed.since(), actor.credential().orElse(null), session);

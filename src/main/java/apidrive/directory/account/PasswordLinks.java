@@ -104,8 +104,7 @@ public final class PasswordLinks {
         Audit.recordSuccess(connection, actor, LOCK_OUT, account.name());
         new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         SecondFactors.delete(connection, account.id());
-        Exposures.endWithAppointees(connection, Sponsor.of(account), actor);  // also if it has been demoted
-        Takeovers.end(connection, Sponsor.of(account), actor);
+        Takeovers.endWithExposures(connection, Sponsor.of(account), actor);  // also if it has been demoted
         return LdapAccounts.includes(connection, account.id()) ? Optional.empty()
                 : Optional.of(insert(connection, account, account.name(), creator));
     }
@@ -113,8 +112,7 @@ public final class PasswordLinks {
     private static void lockOutAppointees(Connection connection, Sponsor sponsor, Audit.Actor actor)
             throws SQLException {
         Audit.recordSuccess(connection, actor, LOCK_OUT, sponsor.name());
-        Exposures.endWithAppointees(connection, sponsor, actor);
-        Takeovers.end(connection, sponsor, actor);
+        Takeovers.endWithExposures(connection, sponsor, actor);
     }
 
     /** Returns the actor if the link needs an origin. An account's own links need none: its reset deletes them. */

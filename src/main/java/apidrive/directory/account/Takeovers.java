@@ -10,8 +10,9 @@ import apidrive.directory.origin.Sponsor;
 
 /**
  * The existing accounts whose password an administrator could have chosen, with a reset link or through an e-mail
- * address. A lock-out of that administrator within 30 days ends their access. Doing so at every reset was rejected:
- * two administrators who reset each other would never both have a password. The calling method owns the transaction.
+ * address. Their access ends if that administrator is locked out or leaves distrusted within 30 days. Ending it at
+ * every reset was rejected: two administrators who reset each other would never both have a password. The calling
+ * method owns the transaction.
  */
 final class Takeovers {
     /**
@@ -57,15 +58,15 @@ final class Takeovers {
     }
 
     /**
-     * Ends the access to the accounts that {@code sponsor} could have taken over, except that of the actor. Call it
-     * after the links of the sponsor and its appointees are suspended.
+     * Does what {@link Exposures#endWithAppointees(Connection, Sponsor, Audit.Actor)} does. Then ends the access to
+     * the accounts that {@code sponsor} could have taken over, except that of the actor.
      */
-    static void end(Connection connection, Sponsor sponsor, Audit.Actor actor) throws SQLException {
-        Audit.Actor unchecked = new Audit.Actor(actor.name(), actor.client());  // it may just have locked itself out
+    static void endWithExposures(Connection connection, Sponsor sponsor, Audit.Actor actor) throws SQLException {
+        Exposures.endWithAppointees(connection, sponsor, actor);  // first, because it suspends the unused links
         for (String name : Sql.rows(connection, TAKE, row -> row.getString(1), Sponsor.RESET_PREFIX + sponsor.name(),
                 sponsor.name(), Origins.personBehind(connection, actor).orElse(null))) {
             Account account = Accounts.lockForRevocation(connection, name);
-            Audit.recordSuccess(connection, unchecked, Exposures.END_ACCESS, name);
+            Audit.recordSideEffect(connection, actor, Exposures.END_ACCESS, name);
             new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         }
     }

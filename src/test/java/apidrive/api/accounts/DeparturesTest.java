@@ -22,6 +22,7 @@ import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.EncryptedForm;
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -162,6 +163,18 @@ class DeparturesTest {
             admin.ok("POST", "/api/admin/accounts/" + tom.name() + "/password-link?lockOut=true");
         }
         ada.browser().get("/api/admin/accounts").is(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void only_a_distrusted_leaver_loses_the_accounts_that_they_have_reset(boolean isDistrusted) {
+        admin.ok("PUT", "/api/admin/accounts/" + tom.name(), "IsAdministrator", true);
+        admin.ok("PUT", "/api/admin/accounts/" + ada.name(), "IsAdministrator", true);  // the last cannot leave
+        TestClient taken = TestAccounts.reset(tom.browser(), ada.name());
+
+        leave("Files", "hand-over", "Successor", ada.name(), "IsDistrusted", isDistrusted).is(200);
+
+        taken.get("/api/drive/account").is(isDistrusted ? 401 : 200);
     }
 
     @Test

@@ -22,7 +22,6 @@ import apidrive.common.sql.Database;
 import apidrive.directory.account.Accounts;
 import apidrive.testing.HangGuard;
 import apidrive.testing.Reply;
-import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,6 +87,15 @@ class SlowResetTest {
         }).ok();
 
         appointee.get(SESSION).is(200);
+    }
+
+    @Test
+    void appointees_do_not_work_while_a_distrusted_administrator_leaves() {
+        TestClient appointee = appoint(appoint(operator, "leaver"), "deputy");
+
+        during("leaver",
+                () -> operator.json("POST", ACCOUNTS + "/leaver/departure", "Files", "keep", "IsDistrusted", true),
+                () -> appointee.get(ACCOUNTS).is(503)).ok();
     }
 
     @Test

@@ -49,7 +49,7 @@ class TakeoverTest {
 
         taken.get(OWN).is(401);
         program.get(FILES + "abe/file").is(401);
-        assertThat(taken.signedOut().get(link).status()).isIn(403, 404, 410);
+        taken.signedOut().get(link).is(404);
         taken.signedOut().json("POST", "/api/drive/jwt", "Name", "abe", "Password", PASSWORD).is(401);
         assertThat(reset(operator, "abe").read(FILES + "abe/file")).isEqualTo("secret");
     }
@@ -108,6 +108,20 @@ class TakeoverTest {
         lockOut(robbed, "fay");
 
         taken.get(OWN).is(401);
+    }
+
+    @Test
+    void an_administrator_who_has_unlinked_an_account_from_its_provider_can_lock_their_own_account() {
+        TestClient robbed = appoint(operator, "gil");
+        TestClient unlinked = invite(operator, "gus");
+        node.directory().execute("""
+                INSERT INTO directory.exposure (account, sponsor, server)
+                SELECT account, 'gil', 'unlink' FROM directory.account WHERE name = 'gus'""");
+
+        lockOut(robbed, "gil");
+
+        robbed.get(OWN).is(401);
+        unlinked.get(OWN).is(401);
     }
 
     private static void lockOut(TestClient actor, String name) {
