@@ -67,6 +67,10 @@ final class OwnerModule {
         return limits;
     }
 
+    OverQuotaJob overQuota() {
+        return overQuota;
+    }
+
     NetworkCapacity networkCapacity() {
         return network;
     }

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
@@ -19,8 +21,8 @@ import apidrive.directory.right.Caller;
 
 /**
  * Corrects the {@link RowUsage} of spaces, one in each step. It counts a space soon if the estimate has grown by an
- * eighth or is near the limit, otherwise now and then, and never while it is small. Before that, it shortens the log
- * of a space that has used three quarters of its limit.
+ * eighth, is near the limit, or may be why uploads are refused; otherwise now and then, and never while it is small.
+ * Before that, it shortens the log of a space that has used three quarters of its limit.
  */
 public final class RowCountJob implements Job {
     private static final Duration IDLE = Duration.ofSeconds(2);
@@ -35,7 +37,8 @@ public final class RowCountJob implements Job {
     private static final String CANDIDATES = """
             SELECT space, account IS NULL, counted + added >= row_limit * 0.75, is_urgent
               FROM directory.space JOIN directory.row_usage USING (space),
-                   LATERAL (SELECT added > counted / 8 + 1e6 OR counted + 2 * added >= row_limit * %s) AS a (is_urgent)
+                   LATERAL (SELECT added > counted / 8 + 1e6 OR counted + 2 * added >= row_limit * %s
+                                   OR 'space ' || name = ANY (?)) AS a (is_urgent)
              WHERE is_urgent OR counted + added > row_limit / 16""".formatted(RowUsage.OTHERS_ADD);
     /**
      * Reads the reported bytes in the same snapshot as the rows. The pieces after the first stripe of a content do
@@ -108,10 +111,13 @@ public final class RowCountJob implements Job {
     }
 
     private final Database database;
+    private final Supplier<Set<String>> overQuota;
     private final Map<Integer, LastCount> lastCounts = new HashMap<>();
 
-    public RowCountJob(Database database) {
+    /** {@code overQuota} returns the owner ids of the spaces whose uploads may be refused because room is short. */
+    public RowCountJob(Database database, Supplier<Set<String>> overQuota) {
         this.database = database;
+        this.overQuota = overQuota;
     }
 
     @Override
@@ -127,7 +133,8 @@ public final class RowCountJob implements Job {
     @Override
     public Duration step(Instant now) {
         List<Candidate> candidates = database.rows(CANDIDATES, row ->
-                new Candidate(row.getInt(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)));
+                new Candidate(row.getInt(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)),
+                (Object) overQuota.get().toArray(String[]::new));
         Optional<Candidate> due = candidates.stream().filter(space -> !nextAt(space).isAfter(now))
                 .min(Comparator.comparing(this::nextAt));
         if (due.isEmpty()) {

@@ -126,7 +126,7 @@ class RowLimitTest {
             directory.copy(path(i + "/"), Optional.empty(), path((i + 1) + "/a/"), ada, Precondition.NONE, false);
             directory.move(path(i + "/"), path((i + 1) + "/b/"), ada, Precondition.NONE, false);
         });
-        new RowCountJob(runner).step(now);
+        new RowCountJob(runner, Set::of).step(now);
 
         assertThat(database.number(BYTES))
                 .isBetween(database.number("SELECT sum(length(metadata::text)) FROM directory.version"), LIMIT);
@@ -386,7 +386,7 @@ class RowLimitTest {
                 INSERT INTO directory.row_usage (space, added) SELECT space, 0 FROM directory.space WHERE name = 'sos';
                 UPDATE directory.row_usage SET added = 2000000;
                 ALTER TABLE directory.row_usage ADD CONSTRAINT fails CHECK (added > 0)""");
-        RowCountJob job = new RowCountJob(runner);
+        RowCountJob job = new RowCountJob(runner, Set::of);
         assertThatThrownBy(() -> job.step(now)).isInstanceOf(SqlFailure.class);
         assertThatThrownBy(() -> job.step(now)).isInstanceOf(SqlFailure.class);
 
@@ -420,17 +420,17 @@ class RowLimitTest {
         new FoldJob(runner).step(now);
 
         setCounted(LIMIT / 2);
-        new RowCountJob(runner).step(now);
+        new RowCountJob(runner, Set::of).step(now);
         assertThat(database.number(LOG_ROWS)).isEqualTo(2);
 
         setCounted(LIMIT * 3 / 4);
         database.execute("UPDATE directory.space SET history_days = 31");
-        new RowCountJob(runner).step(now);
+        new RowCountJob(runner, Set::of).step(now);
         assertThat(database.number(LOG_ROWS)).as("within the time of the history").isEqualTo(2);
 
         setCounted(LIMIT * 3 / 4);
         database.execute("UPDATE directory.space SET history_days = 7");
-        new RowCountJob(runner).step(now);
+        new RowCountJob(runner, Set::of).step(now);
         assertThat(database.texts("SELECT path FROM directory.change")).containsExactly("younger");
     }
 
@@ -593,7 +593,7 @@ class RowLimitTest {
 
     private long count() {
         setCounted(LIMIT / 2);
-        new RowCountJob(runner).step(now);
+        new RowCountJob(runner, Set::of).step(now);
         return database.number(BYTES);
     }
 

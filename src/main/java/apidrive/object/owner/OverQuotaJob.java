@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,6 +139,11 @@ public final class OverQuotaJob implements Job {
             LOG.debug("the last known refusals apply, because the directory failed", e);
         }
         return INTERVAL;
+    }
+
+    /** Returns the owner ids of the spaces and accounts over their quota; empty while none can be refused. */
+    public Set<String> owners() {
+        return Collections.unmodifiableSet(shortage.excess().keySet());
     }
 
     /** Counts the bytes that a space or account is receiving on this node; a negative number when an upload ends. */

@@ -2,6 +2,7 @@ package apidrive.object.owner;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.owner.Owner;
+import apidrive.directory.RowCountJob;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +84,22 @@ class OverQuotaJobTest extends RowsOnly {
         leaveFree(200 * MB);
 
         assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+    }
+
+    @Test
+    void deleted_rows_soon_stop_counting_against_a_refused_space() {
+        RowCountJob counter = new RowCountJob(runner, job::owners);
+        put(ada, "ada/a", 90 * MB);
+        database.update("UPDATE directory.row_usage SET added = ?", 2 * MB);
+        counter.step(Instant.EPOCH);
+        database.update("UPDATE directory.row_usage SET counted = ?", 20 * MB);  // as if deleted since that count
+        leaveFree(50 * MB);
+        assertThatThrownBy(() -> upload("ada", 1)).hasMessageContaining(REFUSAL);
+
+        counter.step(Instant.EPOCH.plus(Duration.ofMinutes(9)));  // other spaces wait for over ten
+        leaveFree(50 * MB);
+
+        upload("ada", 1).close();
     }
 
     @Test
