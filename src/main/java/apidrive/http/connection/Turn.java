@@ -53,7 +53,7 @@ final class Turn {
         }
     }
 
-    /** Whether this is the route's thread, and it needs a further turn to go on. Also charges it every 50 ms. */
+    /** Whether this is the route's thread, and it needs a further turn to go on. Also charges each time slice. */
     boolean needsNext(Client client) {
         if (thread != Thread.currentThread()) {
             return false;
