@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.history.Quota;
@@ -44,7 +45,10 @@ public final class CleanupTurns {
         this.batch = batch;
     }
 
-    /** Runs the next turn in one transaction; returns false if nothing is due. A failed turn rests a minute. */
+    /**
+     * Runs the next turn like {@link #runUnlessLocked}; returns false if nothing is due. A turn whose statement has
+     * failed rests a minute.
+     */
     public boolean runNext(Instant now) {
         if (round.isEmpty()) {
             round.addAll(database.inTransactionByIndex(connection -> Sql.rows(connection, due,
@@ -68,9 +72,13 @@ public final class CleanupTurns {
         return true;
     }
 
-    /** Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. */
+    /**
+     * Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. Throws NO_FREE_SLOT
+     * if the disk is exhausted, because a deletion also adds rows, for the history and for its releases.
+     */
     public static void runUnlessLocked(Database database, String space, Database.Work<Quota.Growth> deletion) {
         database.run(connection -> {
+            DirectoryRoom.read(connection).requireNotExhausted();
             if (SpaceLock.acquireSoon(connection, space)) {
                 Quota.add(connection, space, deletion.on(connection));
             }

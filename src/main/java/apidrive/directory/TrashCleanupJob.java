@@ -7,21 +7,33 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
 import apidrive.directory.history.Quota;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 
 /**
  * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step
  * deletes at most 1,000 files and folders of one space or owner.
+ *
+ * <p>A purge needs room, because the history keeps the names. So on a full disk, each space gets about one batch a
+ * day, as its owner gets a few rows from {@link DiskLimit}.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
     private static final int OLDER_VERSIONS = 10_000;  // in one step; the files of a batch can have millions
     private static final Duration IDLE = Duration.ofSeconds(1);  // until the next search for deleted folders
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
+    /**
+     * In bytes. With less room on the disk, one batch runs per second: it can add 6 MB of names to the history, and
+     * the report of an exhausted disk takes up to two seconds.
+     */
+    private static final long MIN_ROOM_FOR_SPEED = 128 << 20;
 
     private static final String TURNS = """
             SELECT space, name, owner FROM directory.trash JOIN directory.space USING (space)
@@ -39,6 +51,9 @@ public final class TrashCleanupJob implements Job {
     private final Database database;
     private final Duration restoreWindow;
     private final CleanupTurns turns;
+    /** The entries that each space has purged on a full disk today. */
+    private final LoadingCache<Integer, AtomicInteger> purgedWhileFull = Caffeine.newBuilder()
+            .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(space -> new AtomicInteger());
 
     /** {@code restoreWindow} must be the same as for {@link Directory}. */
     public TrashCleanupJob(Database database, Duration restoreWindow) {
@@ -59,11 +74,16 @@ public final class TrashCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        return turns.runNext(now) ? PAUSE : IDLE;
+        return turns.runNext(now) && database.autocommit(DirectoryRoom::read).bytes() >= MIN_ROOM_FOR_SPEED
+                ? PAUSE : IDLE;
     }
 
     private Quota.Growth deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         int space = turn.space();
+        boolean isDiskFull = DirectoryRoom.read(connection).bytes() <= 0;
+        if (isDiskFull && purgedWhileFull.get(space).get() >= BATCH) {
+            return Quota.Growth.ofStored(0);
+        }
         List<Long> entries = deepest(connection, space,
                 Sql.rows(connection, DUE, row -> row.getLong(1), now, space, turn.owner(), BATCH));
         Instant releaseAt = now.plus(restoreWindow);
@@ -74,6 +94,9 @@ public final class TrashCleanupJob implements Job {
         List<UUID> contents = VersionRows.deleteAll(connection, space, entries);
         long freed = older.bytes() + FileRows.release(connection, space, contents, releaseAt).bytes();
         EntryRows.delete(connection, space, entries, now);
+        if (isDiskFull) {
+            purgedWhileFull.get(space).addAndGet(entries.size());
+        }
         return Quota.Growth.ofStored(-freed);
     }
 
