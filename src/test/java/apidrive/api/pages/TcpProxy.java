@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A TCP proxy to a real node. A test can throttle it and break its connections. */
 final class TcpProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 * 1024;
+    /** By default, Linux buffers 4 MB for a busy node. They would count as sent, and be lost at a break. */
+    private static final int SEND_BUFFER_BYTES = 64 * 1024;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -87,6 +89,7 @@ final class TcpProxy implements AutoCloseable {
         try {
             Socket upstream = new Socket(node.getHost(), node.getPort());
             open.add(upstream);
+            upstream.setSendBufferSize(SEND_BUFFER_BYTES);
             threads.execute(() -> forward(upstream, client, false));
             forward(client, upstream, true);
         } catch (IOException e) {
