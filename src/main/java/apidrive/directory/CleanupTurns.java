@@ -37,6 +37,7 @@ public final class CleanupTurns {
     private final Batch batch;
     private final Deque<Turn> round = new ArrayDeque<>();
     private final Map<Turn, Instant> failedAt = new HashMap<>();
+    private DirectoryRoom room = DirectoryRoom.UNKNOWN;
 
     /** {@code due} is a query with the time as its parameter, and a row for each {@link Turn} that has work. */
     public CleanupTurns(Database database, String due, Batch batch) {
@@ -62,7 +63,7 @@ public final class CleanupTurns {
         Turn turn = round.remove();
         long start = System.nanoTime();
         try {
-            runUnlessLocked(database, turn.name(), connection -> batch.delete(connection, turn, now));
+            runUnlessLocked(turn.name(), connection -> batch.delete(connection, turn, now));
         } catch (SqlFailure e) {
             if (e.is(SqlFailure.QUERY_CANCELED) || !e.isOutage() && !e.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
                 failedAt.put(turn, now.plusNanos(System.nanoTime() - start));
@@ -76,12 +77,18 @@ public final class CleanupTurns {
      * Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. Throws NO_FREE_SLOT
      * if the disk is exhausted, because a deletion also adds rows, for the history and for its releases.
      */
-    public static void runUnlessLocked(Database database, String space, Database.Work<Quota.Growth> deletion) {
+    public void runUnlessLocked(String space, Database.Work<Quota.Growth> deletion) {
         database.run(connection -> {
-            DirectoryRoom.read(connection).requireNotExhausted();
+            room = DirectoryRoom.read(connection);
+            room.requireNotExhausted();
             if (SpaceLock.acquireSoon(connection, space)) {
                 Quota.add(connection, space, deletion.on(connection));
             }
         });
+    }
+
+    /** Returns the room on the disk when the current or the latest deletion began. */
+    DirectoryRoom room() {
+        return room;
     }
 }

@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
 import apidrive.directory.history.Quota;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -21,8 +20,9 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
  * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step
  * deletes at most 1,000 files and folders of one space or owner.
  *
- * <p>A purge needs room, because the history keeps the names. So on a full disk, each space gets about one batch a
- * day, as its owner gets a few rows from {@link DiskLimit}.
+ * <p>A purge needs room: each file adds a row for its release, and in a private space one for its name in the history.
+ * So on a full disk, each space gets about one batch a day. {@link DiskLimit} cannot do that, because it counts the
+ * requests of accounts, and one request can delete a million files.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
@@ -48,7 +48,6 @@ public final class TrashCleanupJob implements Job {
                              ORDER BY key LIMIT ?) AS child
              LIMIT ?""";
 
-    private final Database database;
     private final Duration restoreWindow;
     private final CleanupTurns turns;
     /** The entries that each space has purged on a full disk today. */
@@ -57,7 +56,6 @@ public final class TrashCleanupJob implements Job {
 
     /** {@code restoreWindow} must be the same as for {@link Directory}. */
     public TrashCleanupJob(Database database, Duration restoreWindow) {
-        this.database = database;
         this.restoreWindow = restoreWindow;
         this.turns = new CleanupTurns(database, TURNS, this::deleteBatch);
     }
@@ -74,13 +72,12 @@ public final class TrashCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        return turns.runNext(now) && database.autocommit(DirectoryRoom::read).bytes() >= MIN_ROOM_FOR_SPEED
-                ? PAUSE : IDLE;
+        return turns.runNext(now) && turns.room().bytes() >= MIN_ROOM_FOR_SPEED ? PAUSE : IDLE;
     }
 
     private Quota.Growth deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         int space = turn.space();
-        boolean isDiskFull = DirectoryRoom.read(connection).bytes() <= 0;
+        boolean isDiskFull = turns.room().bytes() <= 0;
         if (isDiskFull && purgedWhileFull.get(space).get() >= BATCH) {
             return Quota.Growth.ofStored(0);
         }

@@ -74,7 +74,7 @@ public final class HistoryJob implements Job {
     private final Database database;
     private final Supplier<Optional<Capacity>> capacity;
     private final HistoryRemoval removal;
-    private final CleanupTurns expiry;
+    private final CleanupTurns turns;
     private final Map<Integer, Visit> visits = new HashMap<>();
     private Instant shortSince;
 
@@ -83,7 +83,7 @@ public final class HistoryJob implements Job {
         this.database = database;
         this.capacity = capacity;
         this.removal = new HistoryRemoval(restoreWindow);
-        this.expiry = new CleanupTurns(database, HistoryRemoval.EXPIRING, removal::deleteExpired);
+        this.turns = new CleanupTurns(database, HistoryRemoval.EXPIRING, removal::deleteExpired);
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class HistoryJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        boolean hasExpired = expiry.runNext(now);
+        boolean hasExpired = turns.runNext(now);
         List<Space> spaces = database.inTransactionByIndex(connection -> Sql.rows(connection, SPACES,
                 row -> new Space(row.getInt(1), row.getString(2), row.getLong(3), row.getBoolean(4))));
         long shortage = shortage(now);
@@ -160,8 +160,7 @@ public final class HistoryJob implements Job {
         List<History.Version> surplus =
                 scan(connection -> History.surplus(connection, space.name(), now, keptBytes, MAX_CUT));
         for (List<History.Version> batch : Lists.partition(surplus, HistoryRemoval.BATCH)) {
-            CleanupTurns.runUnlessLocked(database, space.name(),
-                    connection -> removal.cut(connection, space.number(), batch, now));
+            turns.runUnlessLocked(space.name(), connection -> removal.cut(connection, space.number(), batch, now));
         }
         LOG.debug("history cut space={} versions={} kept_bytes={}", space.name(), surplus.size(), keptBytes);
     }
