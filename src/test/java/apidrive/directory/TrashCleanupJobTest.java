@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.util.UUID;
 import java.util.stream.IntStream;
 
 import apidrive.common.sql.Disk;
@@ -21,7 +20,6 @@ class TrashCleanupJobTest extends RowsOnly {
 
     @BeforeEach
     void deleteFolderForGood() {
-        database.update("INSERT INTO directory.full_node VALUES (?, '')", UUID.randomUUID());
         put(ada, "ada/folder/file", 1);
         trash.add(path("ada/folder/"), ada, NONE);
         trash.delete("ada", items(ada).get(0).number(), ada);
@@ -29,12 +27,12 @@ class TrashCleanupJobTest extends RowsOnly {
 
     @Test
     void waits_while_the_disk_is_exhausted() {
-        reportRoom(Disk.EXHAUSTED);
+        database.reportDiskRoom(Disk.EXHAUSTED);
 
         assertThatThrownBy(() -> job.step(directory.now())).matches(NO_FREE_SLOT::matches);
         assertThat(database.number(VERSIONS)).isOne();
 
-        reportRoom(1 << 30);
+        database.reportDiskRoom(1 << 30);
 
         assertThat(job.step(directory.now())).isLessThan(Duration.ofSeconds(1));
         assertThat(database.number(VERSIONS)).isZero();
@@ -42,7 +40,7 @@ class TrashCleanupJobTest extends RowsOnly {
 
     @Test
     void goes_on_slowly_while_the_disk_is_full() {
-        reportRoom(0);
+        database.reportDiskRoom(0);
 
         assertThat(job.step(directory.now())).isEqualTo(Duration.ofSeconds(1));
         assertThat(database.number(VERSIONS)).isZero();
@@ -56,7 +54,7 @@ class TrashCleanupJobTest extends RowsOnly {
                 SELECT space, parent, 'many-' || i || '/', now() FROM directory.entry, generate_series(1, 2500) AS i
                  WHERE key = 'file'""");
         put(bob, "bob/other", 1);
-        reportRoom(0);
+        database.reportDiskRoom(0);
         job.step(directory.now());
         long left = database.number(folders);
         trash.add(path("bob/other"), bob, NONE);
@@ -67,13 +65,9 @@ class TrashCleanupJobTest extends RowsOnly {
         assertThat(database.number(folders)).isPositive().isEqualTo(left);
         assertThat(database.number(VERSIONS)).isZero();
 
-        reportRoom(1 << 30);
+        database.reportDiskRoom(1 << 30);
         IntStream.range(0, 4).forEach(step -> job.step(directory.now()));
 
         assertThat(database.number(folders)).isZero();
-    }
-
-    private void reportRoom(long bytes) {
-        database.update("UPDATE directory.full_node SET disk_room = ?", bytes);
     }
 }

@@ -178,6 +178,12 @@ public final class TestDatabase implements AutoCloseable {
         execute(superuser(), sql);
     }
 
+    /** Sets the room on the directory's disk in bytes, as a node reports it. For tests without a node. */
+    public void reportDiskRoom(long bytes) {
+        execute("DELETE FROM directory.full_node");
+        update("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', ?)", bytes);
+    }
+
     /** Runs one statement as superuser, with a value for each question mark. */
     public void update(String sql, Object... values) {
         try (Connection connection = superuser().getConnection()) {

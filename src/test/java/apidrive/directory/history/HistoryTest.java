@@ -3,6 +3,7 @@ package apidrive.directory.history;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -100,6 +102,20 @@ class HistoryTest {
         assertThat(sizes("a")).containsExactly(21L, 20L);
         pass(Duration.ofDays(400));
         assertThat(sizes("a")).containsExactly(21L);
+    }
+
+    @Test
+    void expired_versions_stay_while_the_disk_is_exhausted() {
+        put("a", 1);
+        put("a", 2);
+        database.reportDiskRoom(Disk.EXHAUSTED);
+
+        assertThatThrownBy(() -> job.step(now.plus(Duration.ofDays(31)))).matches(NO_FREE_SLOT::matches);
+        assertThat(sizes("a")).hasSize(2);
+
+        database.reportDiskRoom(0);
+        pass(Duration.ofDays(31));
+        assertThat(sizes("a")).containsExactly(2L);
     }
 
     @Test

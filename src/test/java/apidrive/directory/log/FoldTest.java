@@ -114,7 +114,7 @@ class FoldTest {
 
     @Test
     void on_a_full_disk_many_new_names_wait_and_a_few_do_not() {
-        database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', 0)");
+        database.reportDiskRoom(0);
         for (int branch = 0; branch < 20; branch++) {
             directory.createFolder(FilePath.parse("ada", branch + "/" + ("x".repeat(250) + "/").repeat(15)), ada);
         }
@@ -126,10 +126,11 @@ class FoldTest {
         assertThat(Fold.catchUp(runner, "ada")).isFalse();
         assertThat(database.texts("SELECT name FROM directory.search_name")).containsExactly("small");
 
-        database.execute("UPDATE directory.full_node SET disk_room = 10000000");
+        database.reportDiskRoom(10_000_000);
         assertThat(Fold.catchUp(runner, "ada")).isTrue();
 
-        database.execute("UPDATE directory.full_node SET disk_room = 0; UPDATE directory.entry SET key = key");
+        database.reportDiskRoom(0);
+        database.execute("UPDATE directory.entry SET key = key");
         assertThat(Fold.catchUp(runner, "ada")).as("with known names").isTrue();
     }
 

@@ -1,5 +1,6 @@
 package apidrive.directory.s3;
 
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static apidrive.testing.TestClient.concurrently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +19,7 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -89,6 +91,19 @@ class MultipartsTest {
 
         assertThat(released()).containsOnly(replaced.pin(), unlisted.pin());
         assertThat(used()).isEqualTo(30);
+    }
+
+    @Test
+    void an_expired_upload_stays_while_the_disk_is_exhausted() {
+        Multipart.Part part = put(start(), 1, 10);
+        database.reportDiskRoom(Disk.EXHAUSTED);
+
+        assertThatThrownBy(() -> cleanup.step(TOMORROW)).matches(NO_FREE_SLOT::matches);
+        assertThat(released()).isEmpty();
+
+        database.reportDiskRoom(0);
+        cleanup.step(TOMORROW);
+        assertThat(released()).containsOnly(part.pin());
     }
 
     @Test

@@ -62,12 +62,12 @@ class ReindexJobTest {
             database.execute("DELETE FROM directory.text_file WHERE entry > 0");
             database.execute("UPDATE directory.text_space SET bytes = 1000000");
             database.execute("VACUUM directory.text_file");
-            database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', 1000000)");
+            database.reportDiskRoom(1_000_000);
             job.step(Instant.EPOCH);
             assertThat(database.number(FILE)).as("while the disk has no room").isEqualTo(file);
             assertThat(database.number(SIZE)).isGreaterThanOrEqualTo(fullSize);
 
-            database.execute("UPDATE directory.full_node SET disk_room = 10000000");
+            database.reportDiskRoom(10_000_000);
             await().untilAsserted(() -> {  // a snapshot of autovacuum can keep the deleted rows in one rebuild
                 job.step(Instant.EPOCH);
                 assertThat(database.number(SIZE)).isLessThan(fullSize / 10);

@@ -30,6 +30,7 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.legacy.cloudstrype.CloudstrypeRequests;
@@ -374,11 +375,11 @@ class DeletedDataTest {
             DeletedDataJob job = jobOfFullDrive(new Database(database.runner()));
             Owner owner = Owner.ofAccount(UUID.randomUUID());
 
-            database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', -1)");
+            database.reportDiskRoom(Disk.EXHAUSTED);
             job.step(Instant.EPOCH);
             assertThat(catchThrowable(() -> job.requireAllowed(owner))).hasMessageContaining("disk");
 
-            database.execute("UPDATE directory.full_node SET disk_room = 0");
+            database.reportDiskRoom(0);
             job.step(Instant.EPOCH);
             job.requireAllowed(owner);
         }
