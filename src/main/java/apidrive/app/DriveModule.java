@@ -189,7 +189,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, disk)));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
-        jobs.add(lock.guard(new RowCountJob(lock.database(), objects.owners().overQuota()::owners)));
+        jobs.add(lock.guard(new RowCountJob(lock.database(), objects.owners().overQuota()::spaces)));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));

@@ -38,7 +38,7 @@ public final class RowCountJob implements Job {
             SELECT space, account IS NULL, counted + added >= row_limit * 0.75, is_urgent
               FROM directory.space JOIN directory.row_usage USING (space),
                    LATERAL (SELECT added > counted / 8 + 1e6 OR counted + 2 * added >= row_limit * %s
-                                   OR 'space ' || name = ANY (?)) AS a (is_urgent)
+                                   OR name = ANY (?)) AS a (is_urgent)
              WHERE is_urgent OR counted + added > row_limit / 16""".formatted(RowUsage.OTHERS_ADD);
     /**
      * Reads the reported bytes in the same snapshot as the rows. The pieces after the first stripe of a content do
@@ -114,7 +114,7 @@ public final class RowCountJob implements Job {
     private final Supplier<Set<String>> overQuota;
     private final Map<Integer, LastCount> lastCounts = new HashMap<>();
 
-    /** {@code overQuota} returns the owner ids of the spaces whose uploads may be refused because room is short. */
+    /** {@code overQuota} returns the names of the spaces whose uploads may be refused because room is short. */
     public RowCountJob(Database database, Supplier<Set<String>> overQuota) {
         this.database = database;
         this.overQuota = overQuota;

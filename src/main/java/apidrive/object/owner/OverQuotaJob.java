@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import apidrive.cluster.status.Capacity;
 import apidrive.common.job.Job;
@@ -60,7 +60,7 @@ public final class OverQuotaJob implements Job {
             SELECT name, account, excess FROM taken WHERE excess > 0"""
             .formatted(ROOM_PER_ROW_BYTE, Chunk.MAX_BYTES);
 
-    private record Excess(Owner space, Owner account, long bytes) {
+    private record Excess(String space, Owner account, long bytes) {
     }
 
     /** {@code excess} is by the owner ids of spaces and of their accounts. */
@@ -141,9 +141,9 @@ public final class OverQuotaJob implements Job {
         return INTERVAL;
     }
 
-    /** Returns the owner ids of the spaces and accounts over their quota; empty while none can be refused. */
-    public Set<String> owners() {
-        return Collections.unmodifiableSet(shortage.excess().keySet());
+    /** Returns the names of the spaces over their quota; empty while none can be refused. */
+    public Set<String> spaces() {
+        return shortage.excess().values().stream().map(Excess::space).collect(Collectors.toSet());
     }
 
     /** Counts the bytes that a space or account is receiving on this node; a negative number when an upload ends. */
@@ -185,7 +185,7 @@ public final class OverQuotaJob implements Job {
 
     private Shortage findShortage(long freeBytes) {
         Map<String, Long> running = Map.copyOf(runningBytes);
-        List<Excess> found = directory.rows(OVER_QUOTA, row -> new Excess(Owner.ofSpace(row.getString(1)),
+        List<Excess> found = directory.rows(OVER_QUOTA, row -> new Excess(row.getString(1),
                         Owner.ofAccount(row.getObject(2, UUID.class)), row.getLong(3)),
                 running.keySet().toArray(String[]::new), running.values().toArray(Long[]::new));
         if (found.stream().mapToLong(Excess::bytes).sum() <= freeBytes) {
@@ -193,7 +193,7 @@ public final class OverQuotaJob implements Job {
         }
         Map<String, Excess> byOwner = new HashMap<>();
         for (Excess excess : found) {
-            byOwner.put(excess.space().id(), excess);
+            byOwner.put(Owner.ofSpace(excess.space()).id(), excess);
             byOwner.put(excess.account().id(), excess);
         }
         return new Shortage(freeBytes, byOwner);

@@ -88,7 +88,7 @@ class OverQuotaJobTest extends RowsOnly {
 
     @Test
     void deleted_rows_soon_stop_counting_against_a_refused_space() {
-        RowCountJob counter = new RowCountJob(runner, job::owners);
+        RowCountJob counter = new RowCountJob(runner, job::spaces);
         put(ada, "ada/a", 90 * MB);
         database.update("UPDATE directory.row_usage SET added = ?", 2 * MB);
         counter.step(Instant.EPOCH);
