@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,10 +59,10 @@ class NetworkPageIT extends NetworkPageFixture {
     void is_accessible_and_fits_a_phone_without_external_requests() {
         assertThat(browser.layoutProblems(List.of("servers", "diagnostics/repair", "overview"), "network"))
                 .isEmpty();
-        for (String scheme : List.of("light", "dark")) {
-            browser.colours(scheme);
+        for (Screen screen : Screen.toCheck()) {
+            browser.emulate(screen);
             browser.show("servers");
-            assertThat(browser.violations()).as(scheme).isEmpty();
+            assertThat(browser.violations()).as("%s", screen).isEmpty();
         }
         assertThat(browser.consoleWarnings()).isEmpty();
         browser.assertRequestsOnlyTo(firstNode.uri("").toString());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,13 +46,10 @@ class ServersComeAndGoIT extends NetworkPageFixture {
                 () -> browser.text().contains("server " + name + " does not answer"));
         browser.show("diagnostics/repair");
         browser.await("its queued copies", () -> browser.driver.findElements(By.cssSelector("td.mono")).size() > 5);
-        for (String scheme : List.of("light", "dark")) {
-            browser.colours(scheme);
-            for (int width : List.of(1280, 390)) {
-                browser.size(width, 900);
-                browser.screenshot("network-lost-" + scheme + "-" + width);
-            }
-            assertThat(browser.violations()).as(scheme).isEmpty();
+        for (Screen screen : Screen.toCheck()) {
+            browser.emulate(screen);
+            browser.screenshot("network-lost-" + screen);
+            assertThat(browser.violations()).as("%s", screen).isEmpty();
         }
         browser.size(1280, 900);
 
