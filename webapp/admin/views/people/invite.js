@@ -93,8 +93,12 @@ export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify 
     + `${Name} has reviewed them. If the account was linked by hand, you must link it again.${IsAdministrator
       ? ' Single sign-on is suspended too if this administrator has changed it; keep it in your review.' : ''}`,
   'End all access', async () => {
-    await api.post(`accounts/${Name}/password-link?lockOut=true`);
+    const answer = await api.post(`accounts/${Name}/password-link?lockOut=true`);
     await reload();
+    if (answer.AlsoLockedCount) {
+      const dialog = openDialog('More accounts are locked');
+      dialog.show(alsoLocked(answer), doneButton(dialog, 'primary'));
+    }
     notify(`All access of ${Name} has ended.`);
   });
 }
@@ -109,7 +113,7 @@ export function lockOutDeleted({ reload, notify }) {
     field('Name of the deleted account', { name: 'name', required: true, autocomplete: 'off' }),
   ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name }) => {
     const link = await api.post(`accounts/${encodeURIComponent(name.trim())}/password-link?lockOut=true`);
-    if (link.Url === null) {
+    if (link.Url === null && !link.AlsoLockedCount) {
       dialog.close();
     } else {
       showLink(dialog, link);
@@ -129,10 +133,22 @@ export function removeFactor({ Name }, { reload, notify }) {
     });
 }
 
-function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
+const doneButton = (dialog, style) => el('div', { class: 'buttons' }, button('Done', dialog.close, style));
+
+/** Names the further accounts that a lock-out has locked, if any. */
+function alsoLocked({ Name, AlsoLocked = [], AlsoLockedCount = 0 }) {
+  const unnamed = AlsoLockedCount - AlsoLocked.length;
+  return AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
+    unnamed > 0 && `, and ${unnamed} more in the audit log`,
+    `. An intruder in the account ${Name} could have chosen their passwords. `,
+    'Give each a new link with "Invite again".');
+}
+
+function showLink(dialog, answer) {
+  const { Name, Url, EndsAt, SentTo, MailFailure } = answer;
   if (Url === null) {
     dialog.show(el('p', {}, `${Name} is locked out, but gets no link: the account is gone, or has no password here.`),
-      el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
+      alsoLocked(answer), doneButton(dialog, 'primary'));
     return;
   }
   dialog.show(MailFailure && el('p', { class: 'error' }, `The e-mail was not sent: ${sentence(MailFailure)}`),
@@ -140,5 +156,5 @@ function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
       : `Send this link to ${Name}, who chooses a password with it. `,
     `It works once, ${until(EndsAt)}, and is not shown again.`),
     linkField('Link', Url, SentTo ? '' : 'primary'),
-    el('div', { class: 'buttons' }, button('Done', dialog.close, SentTo ? 'primary' : '')));
+    alsoLocked(answer), doneButton(dialog, SentTo ? 'primary' : ''));
 }

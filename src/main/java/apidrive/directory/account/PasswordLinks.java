@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -33,6 +34,15 @@ public final class PasswordLinks {
     public record Link(TokenText token, Instant endsAt) {
     }
 
+    /**
+     * The result of a lock-out.
+     *
+     * @param link       empty for an account of the LDAP server, a group and a deleted account
+     * @param alsoLocked the sorted names of the accounts that the locked one could have taken over
+     */
+    public record LockOut(Optional<Link> link, List<String> alsoLocked) {
+    }
+
     private final Database database;
     private final InstantSource clock;
 
@@ -43,18 +53,19 @@ public final class PasswordLinks {
 
     /**
      * Creates a link that sets the password of an account, and revokes any earlier link. The link also removes the
-     * second factor, which an intruder may have set up. Throws NOT_FOUND.
-     *
-     * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
-     *                 the link is used, and can revoke it by changing the password
-     * @return empty for an account of the LDAP server, which can only be locked out; otherwise that throws FORBIDDEN.
-     *         Also empty for a group or a deleted account, whose lock-out suspends the appointees of the person who
-     *         had that name
+     * second factor, which an intruder may have set up. Until it is used, an intruder keeps access, and can revoke it
+     * by changing the password. Throws NOT_FOUND, and FORBIDDEN for an account of the LDAP server.
      */
-    public Optional<Link> create(String name, boolean locksOut, Audit.Actor actor) {
-        return locksOut
-                ? PriorityTransaction.ofLockOut(database, actor).call(connection -> lockOut(connection, name, actor))
-                : Optional.of(create(name, Optional.empty(), actor));
+    public Link create(String name, Audit.Actor actor) {
+        return create(name, Optional.empty(), actor);
+    }
+
+    /**
+     * Ends the password of an account and everything else now, and creates a link like {@link #create}. For a group
+     * or a deleted account, suspends the appointees of the person who had that name. Throws NOT_FOUND.
+     */
+    public LockOut lockOut(String name, Audit.Actor actor) {
+        return PriorityTransaction.ofLockOut(database, actor).call(connection -> lockOut(connection, name, actor));
     }
 
     /**
@@ -82,7 +93,7 @@ public final class PasswordLinks {
         });
     }
 
-    private Optional<Link> lockOut(Connection connection, String name, Audit.Actor actor) throws SQLException {
+    private LockOut lockOut(Connection connection, String name, Audit.Actor actor) throws SQLException {
         AccessFreeze.withAppointees(connection, name, Origins.personBehind(connection, actor));
         Account account;
         try {
@@ -93,26 +104,26 @@ public final class PasswordLinks {
             }
             Sponsor deleted = Sponsor.findDeleted(connection, Account.parseName(name).orElse("")).orElseThrow(() ->
                     NOT_FOUND.because("there is no account '" + name + "', and none that remains came through it"));
-            lockOutAppointees(connection, deleted, actor);
-            return Optional.empty();
+            return lockOutAppointees(connection, deleted, actor);
         }
         if (account.isGroup()) {
-            lockOutAppointees(connection, Sponsor.of(account), actor);
-            return Optional.empty();
+            return lockOutAppointees(connection, Sponsor.of(account), actor);
         }
         Optional<Audit.Actor> creator = recordCreator(connection, account, actor);
         Audit.recordSuccess(connection, actor, LOCK_OUT, account.name());
         new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         SecondFactors.delete(connection, account.id());
-        Takeovers.endWithExposures(connection, Sponsor.of(account), actor);  // also if it has been demoted
-        return LdapAccounts.includes(connection, account.id()) ? Optional.empty()
+        List<String> alsoLocked =
+                Takeovers.endWithExposures(connection, Sponsor.of(account), actor);  // also if it has been demoted
+        Optional<Link> link = LdapAccounts.includes(connection, account.id()) ? Optional.empty()
                 : Optional.of(insert(connection, account, account.name(), creator));
+        return new LockOut(link, alsoLocked);
     }
 
-    private static void lockOutAppointees(Connection connection, Sponsor sponsor, Audit.Actor actor)
+    private static LockOut lockOutAppointees(Connection connection, Sponsor sponsor, Audit.Actor actor)
             throws SQLException {
         Audit.recordSuccess(connection, actor, LOCK_OUT, sponsor.name());
-        Takeovers.endWithExposures(connection, sponsor, actor);
+        return new LockOut(Optional.empty(), Takeovers.endWithExposures(connection, sponsor, actor));
     }
 
     /** Returns the actor if the link needs an origin. An account's own links need none: its reset deletes them. */

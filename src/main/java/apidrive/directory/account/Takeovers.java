@@ -2,6 +2,7 @@ package apidrive.directory.account;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Sql;
@@ -59,15 +60,18 @@ final class Takeovers {
 
     /**
      * Does what {@link Exposures#endWithAppointees(Connection, Sponsor, Audit.Actor)} does. Then ends the access to
-     * the accounts that {@code sponsor} could have taken over, except that of the actor.
+     * the accounts that {@code sponsor} could have taken over, except that of the actor; returns their sorted names.
      */
-    static void endWithExposures(Connection connection, Sponsor sponsor, Audit.Actor actor) throws SQLException {
+    static List<String> endWithExposures(Connection connection, Sponsor sponsor, Audit.Actor actor)
+            throws SQLException {
         Exposures.endWithAppointees(connection, sponsor, actor);  // first, because it suspends the unused links
-        for (String name : Sql.rows(connection, TAKE, row -> row.getString(1), Sponsor.RESET_PREFIX + sponsor.name(),
-                sponsor.name(), Origins.personBehind(connection, actor).orElse(null))) {
+        List<String> names = Sql.rows(connection, TAKE, row -> row.getString(1), Sponsor.RESET_PREFIX + sponsor.name(),
+                sponsor.name(), Origins.personBehind(connection, actor).orElse(null));
+        for (String name : names) {
             Account account = Accounts.lockForRevocation(connection, name);
             Audit.recordSideEffect(connection, actor, Exposures.END_ACCESS, name);
             new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         }
+        return names;
     }
 }

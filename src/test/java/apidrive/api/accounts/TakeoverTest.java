@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,8 +64,9 @@ class TakeoverTest {
         lockOut(second, "bob");
         TestClient third = reset(second, "bob");
 
-        lockOut(operator, "bea");
+        Reply answer = lockOut(operator, "bea");
 
+        assertThat(answer.text()).contains("\"AlsoLocked\":[\"ben\",\"bob\"]", "\"AlsoLockedCount\":2");
         second.get(OWN).is(401);
         third.get(OWN).is(401);
     }
@@ -124,7 +126,7 @@ class TakeoverTest {
         unlinked.get(OWN).is(401);
     }
 
-    private static void lockOut(TestClient actor, String name) {
-        actor.ok("POST", ACCOUNTS + name + "/password-link?lockOut=true");
+    private static Reply lockOut(TestClient actor, String name) {
+        return actor.json("POST", ACCOUNTS + name + "/password-link?lockOut=true").is(200);
     }
 }

@@ -3,6 +3,8 @@ package apidrive.api.pages;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -138,6 +140,8 @@ class SignInPagesIT {
 
     private void lockOutDeletedAdministrator(TestClient operator) {
         TestClient intruder = appoint(appoint(operator, "robbed"), "intruder");
+        invite(operator, "colleague");
+        reset(intruder, "colleague");
         intruder.ok("DELETE", "/api/admin/accounts/robbed");
         browser.open(node.uri("/admin/#people"));
         browser.awaitText("If an account is taken over");
@@ -147,6 +151,9 @@ class SignInPagesIT {
         browser.assertFitsAndIsAccessible("lock-out-deleted");
         browser.type("name", "robbed", Keys.ENTER);
         browser.awaitText("came through robbed are suspended");
+        browser.awaitText("Also locked: colleague.");
+        browser.assertFitsAndIsAccessible("also-locked");
+        browser.click("Done");
         intruder.get("/api/admin/accounts").is(403);
     }
 

@@ -41,6 +41,8 @@ import jakarta.ws.rs.core.StreamingOutput;
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 public final class AccountAdminResource {
+    private static final int MAX_LOCKED_NAMES = 50;  // in an answer; the audit log has all
+
     private final Accounts accounts;
     private final Members members;
     private final Passwords passwords;
@@ -119,8 +121,15 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
             @Context HttpServletRequest request) {
-        return passwords.links().create(name, locksOut, AccessFilter.actor(request)).map(link -> describe(name, link))
-                .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null));
+        Audit.Actor actor = AccessFilter.actor(request);
+        if (!locksOut) {
+            return describe(name, passwords.links().create(name, actor));
+        }
+        PasswordLinks.LockOut done = passwords.links().lockOut(name, actor);
+        return done.link().map(link -> describe(name, link))
+                .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null))
+                .with("AlsoLocked", done.alsoLocked().stream().limit(MAX_LOCKED_NAMES).toList())
+                .with("AlsoLockedCount", done.alsoLocked().size());
     }
 
     /** Invites an account again. {@code Email} must be its address, so that an administrator has seen it. */
