@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
+import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
@@ -276,7 +277,7 @@ public final class Directory {
 
     /**
      * Copies a version of a file, or a folder with the current versions of all files in it. The copies share the
-     * stored bytes.
+     * stored bytes. Throws BUSY if that exceeds the time limit of a request.
      *
      * @param version     number of the version; empty for the current one
      * @param to          the path of the copy; for a file it may also be the folder to copy it to
@@ -286,8 +287,8 @@ public final class Directory {
     public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Caller caller, Precondition condition,
             boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return change(Action.COPY, from, caller,
-                change -> MoveOrCopy.copy(change, from, version, newPath, condition, isOverwrite));
+        return CancellableWork.explainCancellation(() -> change(Action.COPY, from, caller,
+                change -> MoveOrCopy.copy(change, from, version, newPath, condition, isOverwrite)));
     }
 
     public Instant now() {

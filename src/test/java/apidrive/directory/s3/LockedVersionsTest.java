@@ -139,7 +139,8 @@ class LockedVersionsTest extends RowsOnly {
 
         try {
             assertThatThrownBy(() -> directory.copy(path("ada/folder/"), Optional.empty(), path("ada/vault/copy/"),
-                    ada, NONE, false)).hasStackTraceContaining("statement timeout");
+                    ada, NONE, false))
+                    .hasMessageContaining("fewer items").hasStackTraceContaining("statement timeout");
         } finally {
             database.execute("DROP FUNCTION directory.slow CASCADE");
         }
