@@ -98,8 +98,8 @@ const damagedInline = (files) => ({
 
 const diskFull = (level, tools) => ({
   key: 'disk', state: `disk ${level}`, title: `The disk of this server is ${level}`,
-  text: 'A server with a full disk refuses uploads. Delete files and empty the trash, or give its database more '
-    + 'disk space.',
+  text: 'A server with a full disk refuses uploads, and the deletion of large folders may wait. Give its database '
+    + 'more disk space, or delete large files and empty the trash.',
   actions: [['Show files', '#files'], ['Free deleted files', () => freeDeleted(tools)]],
 });
 

@@ -160,8 +160,8 @@ public final class OverQuotaJob implements Job {
         Uploads uploaded = uploadedBy(client, owner);
         if (shortage.refuses(owner, client, uploaded)) {
             throw QUOTA_EXCEEDED.because("the drive is short of room, and with earlier versions, trash and unfinished "
-                    + "uploads, this space takes more than its quota; delete some of these for good, or ask an "
-                    + "administrator for more space");
+                    + "uploads, this space takes more than its quota; delete some of these for good, and if that "
+                    + "does not help, ask an administrator for a larger quota");
         }
         if (bytes > 0) {
             uploaded.byOwner().merge(owner.id(), client.isStranger() ? STRANGER_FACTOR * bytes : bytes, Long::sum);
