@@ -24,13 +24,18 @@ final class Takeovers {
             DELETE FROM directory.exposure WHERE account = ? AND server = 'reset' AND EXISTS (
                 SELECT FROM directory.origin WHERE token = ? AND token_holder IS NOT DISTINCT FROM account)""";
 
-    /** An account without a password is no new one if it was locked out, or has had another way to sign in. */
+    /**
+     * An account without a password is no new one if it was locked out, has had another way to sign in, or was invited
+     * again: by then it may have groups and shares.
+     */
     private static final String RECORD = """
             INSERT INTO directory.exposure (account, sponsor, server)
             SELECT DISTINCT person.account, ? || unnest(giver.sponsors || giver.name), 'reset'
               FROM directory.account AS person, directory.account AS giver
              WHERE person.account = ? AND giver.account <> person.account
                AND (? OR person.reset_at IS NOT NULL
+                    OR person.created_at + interval '1 hour'
+                       < (SELECT created_at FROM directory.credential WHERE id = ?)
                     OR EXISTS (SELECT FROM directory.provider_link WHERE account = person.account)
                     OR EXISTS (SELECT FROM directory.exposure WHERE account = person.account)
                     OR EXISTS (SELECT FROM directory.origin WHERE account = person.account AND kind <> 'email'))
@@ -55,7 +60,7 @@ final class Takeovers {
     static void record(Connection connection, Account account, Credential link) throws SQLException {
         Sql.run(connection, DELETE_EARLIER, account.id(), link.id());
         Sql.run(connection, RECORD, Sponsor.RESET_PREFIX, account.id(), account.hasPassword(), link.id(),
-                link.isMailed(), account.id());
+                link.id(), link.isMailed(), account.id());
     }
 
     /**

@@ -89,6 +89,18 @@ class TakeoverTest {
     }
 
     @Test
+    void ends_the_access_to_an_account_whose_owner_had_not_accepted_the_invitation() {
+        TestClient thief = appoint(operator, "hal");
+        operator.ok("POST", "/api/admin/accounts", "Name", "hanna");
+        backdate("hanna", "2 hours");
+        TestClient taken = reset(thief, "hanna");
+
+        lockOut(operator, "hal");
+
+        taken.get(OWN).is(401);
+    }
+
+    @Test
     void a_forgotten_password_ends_nothing_in_other_accounts_and_hides_nothing_from_a_later_lock_out() {
         TestClient forgetful = appoint(operator, "eva");
         invite(operator, "emil");
@@ -124,6 +136,11 @@ class TakeoverTest {
 
         robbed.get(OWN).is(401);
         unlinked.get(OWN).is(401);
+    }
+
+    private static void backdate(String name, String age) {
+        node.directory().update("UPDATE directory.account SET created_at = now() - ?::interval WHERE name = ?", age,
+                name);
     }
 
     private static Reply lockOut(TestClient actor, String name) {
