@@ -18,6 +18,13 @@ export const administratorOption = (attributes) =>
   option('Administrator', { type: 'checkbox', name: 'administrator', ...attributes },
     'Manages people and servers, and can open all files.');
 
+const newAccountsOption = (label) => option(label, { type: 'checkbox', name: 'newAccounts' },
+  'An intruder may have created accounts. This locks all that came through this administrator in the last 30 days, '
+  + 'except yours. Real colleagues then need a new link.');
+
+const lockAccount = (name, includesNew) =>
+  api.post(`accounts/${encodeURIComponent(name)}/password-link?lockOut=true&lockNewAccounts=${Boolean(includesNew)}`);
+
 export const sendsMail = async () => (await api.get('mail')).Server !== null;
 
 export async function invite({ reload }) {
@@ -79,9 +86,14 @@ export async function resetPassword(account, { reload }) {
     option('Lock the account now', { type: 'checkbox', name: 'lockOut' },
       'Choose this if an intruder may be using the account. Its password, keys, links and shares stop working, '
       + `and no e-mail is sent. ${ALSO_LOCKED}`),
-  ], [button('Cancel', dialog.close), submit('Create link')], async ({ address, lockOut }) => {
-    showLink(dialog, await (address && !lockOut ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
-      : api.post(`accounts/${Name}/password-link${lockOut ? '?lockOut=true' : ''}`)));
+    account.IsAdministrator && newAccountsOption('Lock it now, and new accounts too'),
+  ], [button('Cancel', dialog.close), submit('Create link')], async ({ address, lockOut, newAccounts }) => {
+    if (lockOut || newAccounts) {
+      showLink(dialog, await lockAccount(Name, newAccounts));
+    } else {
+      showLink(dialog, await (address ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
+        : api.post(`accounts/${Name}/password-link`)));
+    }
     await reload();
   }));
 }
@@ -93,7 +105,7 @@ export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify 
     + `${Name} has reviewed them. If the account was linked by hand, you must link it again.${IsAdministrator
       ? ' Single sign-on is suspended too if this administrator has changed it; keep it in your review.' : ''}`,
   'End all access', async () => {
-    const answer = await api.post(`accounts/${Name}/password-link?lockOut=true`);
+    const answer = await lockAccount(Name, false);
     await reload();
     if (answer.AlsoLockedCount) {
       const dialog = openDialog('More accounts are locked');
@@ -111,8 +123,9 @@ export function lockOutDeleted({ reload, notify }) {
       + 'keep them. Single sign-on is suspended too if they have changed it. An account that has this name now is '
       + `locked, and needs a new password. ${ALSO_LOCKED}`),
     field('Name of the deleted account', { name: 'name', required: true, autocomplete: 'off' }),
-  ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name }) => {
-    const link = await api.post(`accounts/${encodeURIComponent(name.trim())}/password-link?lockOut=true`);
+    newAccountsOption('Lock new accounts too'),
+  ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name, newAccounts }) => {
+    const link = await lockAccount(name.trim(), newAccounts);
     if (link.Url === null && !link.AlsoLockedCount) {
       dialog.close();
     } else {
@@ -141,7 +154,7 @@ function alsoLocked({ Name, AlsoLocked = [], AlsoLockedCount = 0 }) {
   return AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
     unnamed > 0 && `, and ${unnamed} more in the audit log`,
     `. An intruder in the account ${Name} could have chosen their passwords. `,
-    'Give each a new link with "Invite again".');
+    'Give a new link to the people whom you know, and disable the others.');
 }
 
 function showLink(dialog, answer) {

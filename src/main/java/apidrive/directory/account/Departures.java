@@ -179,7 +179,7 @@ public final class Departures {
         Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
         if (leaver.isDistrusted()) {
             revocation.endEverything(true);
-            Takeovers.endWithExposures(connection, Sponsor.of(person), actor);
+            Takeovers.endWithExposures(connection, Sponsor.of(person), false, actor);
         } else {
             revocation.endCredentials();
         }

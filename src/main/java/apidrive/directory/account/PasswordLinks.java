@@ -38,7 +38,7 @@ public final class PasswordLinks {
      * The result of a lock-out.
      *
      * @param link       empty for an account of the LDAP server, a group and a deleted account
-     * @param alsoLocked the sorted names of the accounts that the locked one could have taken over
+     * @param alsoLocked the sorted names of the accounts that the locked one could have taken over or created
      */
     public record LockOut(Optional<Link> link, List<String> alsoLocked) {
     }
@@ -63,9 +63,12 @@ public final class PasswordLinks {
     /**
      * Ends the password of an account and everything else now, and creates a link like {@link #create}. For a group
      * or a deleted account, suspends the appointees of the person who had that name. Throws NOT_FOUND.
+     *
+     * @param includesNew whether to lock the accounts that came through this one in the last 30 days too
      */
-    public LockOut lockOut(String name, Audit.Actor actor) {
-        return PriorityTransaction.ofLockOut(database, actor).call(connection -> lockOut(connection, name, actor));
+    public LockOut lockOut(String name, boolean includesNew, Audit.Actor actor) {
+        return PriorityTransaction.ofLockOut(database, actor)
+                .call(connection -> lockOut(connection, name, includesNew, actor));
     }
 
     /**
@@ -93,7 +96,8 @@ public final class PasswordLinks {
         });
     }
 
-    private LockOut lockOut(Connection connection, String name, Audit.Actor actor) throws SQLException {
+    private LockOut lockOut(Connection connection, String name, boolean includesNew, Audit.Actor actor)
+            throws SQLException {
         AccessFreeze.withAppointees(connection, name, Origins.personBehind(connection, actor));
         Account account;
         try {
@@ -104,26 +108,26 @@ public final class PasswordLinks {
             }
             Sponsor deleted = Sponsor.findDeleted(connection, Account.parseName(name).orElse("")).orElseThrow(() ->
                     NOT_FOUND.because("there is no account '" + name + "', and none that remains came through it"));
-            return lockOutAppointees(connection, deleted, actor);
+            return lockOutAppointees(connection, deleted, includesNew, actor);
         }
         if (account.isGroup()) {
-            return lockOutAppointees(connection, Sponsor.of(account), actor);
+            return lockOutAppointees(connection, Sponsor.of(account), includesNew, actor);
         }
         Optional<Audit.Actor> creator = recordCreator(connection, account, actor);
         Audit.recordSuccess(connection, actor, LOCK_OUT, account.name());
         new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         SecondFactors.delete(connection, account.id());
-        List<String> alsoLocked =
-                Takeovers.endWithExposures(connection, Sponsor.of(account), actor);  // also if it has been demoted
+        // Not only for an administrator: an intruder may have demoted the account.
+        List<String> alsoLocked = Takeovers.endWithExposures(connection, Sponsor.of(account), includesNew, actor);
         Optional<Link> link = LdapAccounts.includes(connection, account.id()) ? Optional.empty()
                 : Optional.of(insert(connection, account, account.name(), creator));
         return new LockOut(link, alsoLocked);
     }
 
-    private static LockOut lockOutAppointees(Connection connection, Sponsor sponsor, Audit.Actor actor)
-            throws SQLException {
+    private static LockOut lockOutAppointees(Connection connection, Sponsor sponsor, boolean includesNew,
+            Audit.Actor actor) throws SQLException {
         Audit.recordSuccess(connection, actor, LOCK_OUT, sponsor.name());
-        return new LockOut(Optional.empty(), Takeovers.endWithExposures(connection, sponsor, actor));
+        return new LockOut(Optional.empty(), Takeovers.endWithExposures(connection, sponsor, includesNew, actor));
     }
 
     /** Returns the actor if the link needs an origin. An account's own links need none: its reset deletes them. */

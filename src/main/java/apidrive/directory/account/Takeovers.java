@@ -4,13 +4,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Sponsor;
 
 /**
- * The existing accounts whose password an administrator could have chosen, with a reset link or through an e-mail
+ * The accounts whose password an administrator could have chosen, with a reset link or through an e-mail
  * address. Their access ends if that administrator is locked out or leaves distrusted within 30 days. Ending it at
  * every reset was rejected: two administrators who reset each other would never both have a password. The calling
  * method owns the transaction.
@@ -46,12 +49,14 @@ final class Takeovers {
                 ON CONFLICT (account, sponsor, server) DO UPDATE SET since = now()""";
 
     private static final String TAKE = """
-            WITH taken AS (
-                DELETE FROM directory.exposure USING directory.account
-                 WHERE exposure.account = account.account AND sponsor = ? AND since > now() - interval '30 days'
-                   AND name <> ? AND account.account IS DISTINCT FROM ?::uuid
-                RETURNING name)
-            SELECT name FROM taken ORDER BY name""";
+            DELETE FROM directory.exposure USING directory.account
+             WHERE exposure.account = account.account AND sponsor = ? AND since > now() - interval '30 days'
+               AND name <> ? AND account.account IS DISTINCT FROM ?::uuid
+            RETURNING name""";
+    private static final String NEW_ACCOUNTS = """
+            SELECT name FROM directory.account
+             WHERE ? = ANY (sponsors) AND created_at > now() - interval '30 days' AND NOT is_group
+               AND name <> ? AND account IS DISTINCT FROM ?::uuid""";
 
     private Takeovers() {
     }
@@ -66,17 +71,25 @@ final class Takeovers {
     /**
      * Does what {@link Exposures#endWithAppointees(Connection, Sponsor, Audit.Actor)} does. Then ends the access to
      * the accounts that {@code sponsor} could have taken over, except that of the actor; returns their sorted names.
+     *
+     * @param includesNew whether that also holds for the accounts that came through it in the last 30 days. Only a
+     *                    person can decide that: on a new drive, these are all accounts
      */
-    static List<String> endWithExposures(Connection connection, Sponsor sponsor, Audit.Actor actor)
-            throws SQLException {
+    static List<String> endWithExposures(Connection connection, Sponsor sponsor, boolean includesNew,
+            Audit.Actor actor) throws SQLException {
         Exposures.endWithAppointees(connection, sponsor, actor);  // first, because it suspends the unused links
-        List<String> names = Sql.rows(connection, TAKE, row -> row.getString(1), Sponsor.RESET_PREFIX + sponsor.name(),
-                sponsor.name(), Origins.personBehind(connection, actor).orElse(null));
+        UUID spared = Origins.personBehind(connection, actor).orElse(null);
+        Set<String> names = new TreeSet<>(Sql.rows(connection, TAKE, row -> row.getString(1),
+                Sponsor.RESET_PREFIX + sponsor.name(), sponsor.name(), spared));
+        if (includesNew) {
+            names.addAll(Sql.rows(connection, NEW_ACCOUNTS, row -> row.getString(1), sponsor.name(), sponsor.name(),
+                    spared));
+        }
         for (String name : names) {
             Account account = Accounts.lockForRevocation(connection, name);
             Audit.recordSideEffect(connection, actor, Exposures.END_ACCESS, name);
             new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         }
-        return names;
+        return List.copyOf(names);
     }
 }

@@ -101,6 +101,23 @@ class TakeoverTest {
     }
 
     @Test
+    void on_request_locks_the_new_accounts_that_came_through_the_robbed_one() {
+        TestClient robbed = appoint(operator, "ida");
+        TestClient actor = appoint(robbed, "ivo");
+        List<TestClient> spared = List.of(actor, invite(robbed, "veteran"), invite(operator, "unrelated"));
+        backdate("veteran", "31 days");
+        TestClient helper = appoint(robbed, "helper");
+        TestClient hidden = invite(helper, "hidden");
+        TestClient program = hidden.signedOut().bearer(credential(hidden, "token"));
+        robbed.ok("DELETE", ACCOUNTS + "helper");
+
+        actor.ok("POST", ACCOUNTS + "ida/password-link?lockNewAccounts=true");
+
+        List.of(robbed, hidden, program).forEach(client -> client.get(OWN).is(401));
+        spared.forEach(person -> person.get(OWN).is(200));
+    }
+
+    @Test
     void a_forgotten_password_ends_nothing_in_other_accounts_and_hides_nothing_from_a_later_lock_out() {
         TestClient forgetful = appoint(operator, "eva");
         invite(operator, "emil");

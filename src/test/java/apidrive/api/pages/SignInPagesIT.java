@@ -140,21 +140,25 @@ class SignInPagesIT {
 
     private void lockOutDeletedAdministrator(TestClient operator) {
         TestClient intruder = appoint(appoint(operator, "robbed"), "intruder");
-        invite(operator, "colleague");
-        reset(intruder, "colleague");
         intruder.ok("DELETE", "/api/admin/accounts/robbed");
         browser.open(node.uri("/admin/#people"));
         browser.awaitText("If an account is taken over");
+        browser.click("Edit intruder");
+        browser.click("Reset password");
+        browser.awaitText("and new accounts too");
+        browser.assertFitsAndIsAccessible("reset-administrator");
+        browser.click("Cancel");
         browser.clickOn("main summary");
         browser.assertFitsAndIsAccessible("people-break-in");
         browser.click("Lock out by name");
         browser.assertFitsAndIsAccessible("lock-out-deleted");
+        browser.type("newAccounts", Keys.SPACE);
         browser.type("name", "robbed", Keys.ENTER);
         browser.awaitText("came through robbed are suspended");
-        browser.awaitText("Also locked: colleague.");
+        browser.awaitText("Also locked: intruder.");
         browser.assertFitsAndIsAccessible("also-locked");
         browser.click("Done");
-        intruder.get("/api/admin/accounts").is(403);
+        intruder.get("/api/admin/accounts").is(401);
     }
 
     private void removeFactorAsAdministrator() {

@@ -253,7 +253,7 @@ class ProviderAccountsTest {
         accounts.delete("helper", victim);
         Sessions.Opened intruder = openSession(admit("1", "mallory", "admins"));
 
-        passwords.links().lockOut("victim", owner);
+        passwords.links().lockOut("victim", false, owner);
 
         assertThat(providers.findActive(OIDC)).isEmpty();
         assertThat(new Sessions(runner).authenticate(intruder.secret().text())).isEmpty();
@@ -285,7 +285,7 @@ class ProviderAccountsTest {
         Audit.Actor owner = localAdministrator("owner", OPERATOR);
         admit("1", "ada");
         database.execute("UPDATE directory.account SET is_paused = true WHERE name = 'ada'");
-        passwords.links().lockOut("root", owner);
+        passwords.links().lockOut("root", false, owner);
 
         new Reviews(runner, null).remove(Optional.empty(), owner);
 
@@ -307,7 +307,7 @@ class ProviderAccountsTest {
         links.add(OIDC, person("1", "ada"));
         links.link(OIDC, "1", Optional.of("ada"), root);
 
-        passwords.links().lockOut("ada", root);
+        passwords.links().lockOut("ada", false, root);
 
         assertThatThrownBy(() -> admit("1", "ada")).matches(FORBIDDEN::matches);
     }
@@ -335,7 +335,7 @@ class ProviderAccountsTest {
         assertThat(accounts.findByEmail("thief@example.org")).isPresent();
         assertThat(accounts.findByResetEmail("thief@example.org")).isEmpty();
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(accounts.get("victim").email()).isEmpty();
         accounts.setEmail("victim", Optional.of("thief@example.org"), root);
@@ -399,7 +399,7 @@ class ProviderAccountsTest {
         assertThatThrownBy(() -> signIn(evil, "carl")).as("a late answer").matches(FORBIDDEN::matches);
         String unrelated = token(signIn(good, "carl"));
 
-        passwords.links().lockOut("victim", actor(boss));
+        passwords.links().lockOut("victim", false, actor(boss));
 
         assertThat(stolen).noneMatch(this::works);
         assertThat(works(thief)).isFalse();
@@ -413,7 +413,7 @@ class ProviderAccountsTest {
         Provider moved = withServer(OIDC, "moved");
         providers.save(moved, localAdministrator("victim", OPERATOR));
         String token = token(signIn(moved, "wanda"));
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         switch (decision) {
             case "keep" -> providers.save(moved, root);
@@ -435,7 +435,7 @@ class ProviderAccountsTest {
         String stolen = token(signIn(evil, "wanda"));
         providers.save(withServer(kind, "good"), victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(works(stolen)).isFalse();
     }
@@ -451,7 +451,7 @@ class ProviderAccountsTest {
         links.unlink(OIDC, "thief", victim);
         links.link(OIDC, "boss", Optional.of("boss"), victim);
 
-        passwords.links().lockOut("victim", actor(signIn(PROVIDER, "boss", "admins")));
+        passwords.links().lockOut("victim", false, actor(signIn(PROVIDER, "boss", "admins")));
 
         assertThat(works(stolen)).isFalse();
     }
@@ -480,7 +480,7 @@ class ProviderAccountsTest {
         groups.map(OIDC, "staff", Optional.of("finance"), victim);
         providers.delete(OIDC, victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(new Reviews(runner, null).page(victim.account().orElseThrow(), Long.MAX_VALUE))
                 .anyMatch(item -> item.kind() == OriginKind.MEMBER && item.space().equals(Optional.of("finance")));
@@ -492,12 +492,12 @@ class ProviderAccountsTest {
         localAdministrator("boss", OPERATOR);
         links.add(OIDC, person("thief", "thief"));
         links.link(OIDC, "thief", Optional.of("boss"), victim);
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
         new Reviews(runner, null).keep(Optional.empty(), true, root);
         String stolen = token(signIn(PROVIDER, "thief"));
         providers.delete(OIDC, root);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(works(stolen)).isFalse();
     }
@@ -519,7 +519,7 @@ class ProviderAccountsTest {
         }
         Sessions.Opened boss = signIn(PROVIDER, "boss", "admins");
 
-        passwords.links().lockOut("victim", actor(boss));
+        passwords.links().lockOut("victim", false, actor(boss));
 
         assertThat(works(thief)).isFalse();
         assertThat(works(stolen)).isFalse();
@@ -533,7 +533,7 @@ class ProviderAccountsTest {
         signIn(PROVIDER, "wanda");
         setPassword("wanda", victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(accounts.get("wanda").hasPassword()).isFalse();
     }
@@ -553,7 +553,7 @@ class ProviderAccountsTest {
             CompletableFuture<?> use = database.startWaiting(1,
                     () -> passwords.useLink(link, "ladder violet quarry mint", Optional.empty(), BROWSER));
             CompletableFuture<?> reset =
-                    database.startWaiting(2, () -> passwords.links().lockOut("victim", root));
+                    database.startWaiting(2, () -> passwords.links().lockOut("victim", false, root));
             holder.rollback(linkIsChecked);
             use.join();
             return reset;
@@ -571,7 +571,7 @@ class ProviderAccountsTest {
         links.add(OIDC, person("boss", "boss"));
         links.link(OIDC, "boss", Optional.of("boss"), root);
 
-        passwords.links().lockOut("inviter", root);
+        passwords.links().lockOut("inviter", false, root);
 
         assertThat(works(own)).isTrue();
     }
@@ -581,7 +581,7 @@ class ProviderAccountsTest {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         signIn(PROVIDER, "boss", "admins");
         setPassword("boss", victim);
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(admit("boss", "boss", "admins").isAdministrator()).isFalse();
         new Reviews(runner, null).keep(Optional.empty(), true, root);
@@ -627,7 +627,7 @@ class ProviderAccountsTest {
         providers.delete(LDAP, victim);
         accounts.update("boss", new AccountUpdate(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
         signIn(PROVIDER, "boss", "admins");
 
         assertThat(new Credentials(runner).authenticate(stolen).orElseThrow().isAdministrator()).isFalse();
@@ -642,7 +642,7 @@ class ProviderAccountsTest {
         admit("1", "accomplice", "finance");
         providers.delete(OIDC, victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(new Reviews(runner, null).page(root.account().orElseThrow(), Long.MAX_VALUE))
                 .filteredOn(item -> item.name().equals(Optional.of("accomplice"))).map(item -> item.kind())
@@ -685,7 +685,7 @@ class ProviderAccountsTest {
         database.update("UPDATE directory.provider SET server_since = now() - make_interval(days => ?)", days);
         providers.save(withServer(OIDC, "third"), mover);
 
-        passwords.links().lockOut("mover", root);
+        passwords.links().lockOut("mover", false, root);
 
         assertThat(works(ordinary)).isEqualTo(days > 30);
         assertThat(works(administering)).isFalse();
@@ -755,7 +755,7 @@ class ProviderAccountsTest {
         new ProviderGroups(runner).map(OIDC, "other", Optional.empty(), root);
         admit("1", "eve", "thieves");
 
-        passwords.links().lockOut("robbed", root);
+        passwords.links().lockOut("robbed", false, root);
 
         assertThat(database.texts("SELECT kind FROM directory.origin WHERE needs_review AND person = '%s'"
                 .formatted(accounts.get("eve").id()))).contains("member", "account");
@@ -768,7 +768,7 @@ class ProviderAccountsTest {
         links.unlink(OIDC, "robbed", helper);
         localAdministrator("hidden", actor(signIn(PROVIDER, "robbed", "admins")));
 
-        passwords.links().lockOut("robbed", root);
+        passwords.links().lockOut("robbed", false, root);
 
         assertThat(accounts.all().filter(Account::isAdministrator).map(Account::name)).containsExactly("root");
     }
@@ -812,7 +812,7 @@ class ProviderAccountsTest {
         links.find(OIDC, "thief").ifPresent(link -> links.unlink(OIDC, "thief", victim));
         links.link(OIDC, "wanda", Optional.of("wanda"), victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(works(stolen)).isFalse();
     }
@@ -824,7 +824,7 @@ class ProviderAccountsTest {
         TokenText link = passwords.links().create("boss", actor(linkThief("boss", victim))).token();
         accounts.update("boss", new AccountUpdate(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(new Credentials(runner).find(link.text())).isEmpty();
     }
@@ -835,7 +835,7 @@ class ProviderAccountsTest {
         accounts.create(Accounts.Draft.person("wanda", Optional.empty(), Optional.empty()), root);
         String token = token(linkThief("wanda", localAdministrator("victim", OPERATOR)));
         if (isReset) {
-            passwords.links().lockOut("victim", root);
+            passwords.links().lockOut("victim", false, root);
             providers.save(PROVIDER, root);
         }
 
@@ -853,7 +853,7 @@ class ProviderAccountsTest {
                 SELECT gen_random_uuid(), space, 'box', 'box', 'box', true
                   FROM directory.space WHERE name = 'boss'""");
 
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
 
         assertThat(database.number("SELECT count(*) FROM directory.store WHERE allows_sign_in")).isZero();
     }
@@ -863,7 +863,7 @@ class ProviderAccountsTest {
         Audit.Actor boss = localAdministrator("boss", OPERATOR);
         accounts.setEmail("boss", Optional.of("boss@example.org"), boss);
         linkThief("boss", localAdministrator("victim", OPERATOR));
-        passwords.links().lockOut("victim", root);
+        passwords.links().lockOut("victim", false, root);
         providers.save(PROVIDER, root);
 
         new Reviews(runner, null).keep(Optional.empty(), true, actor(openSession(admit("thief", "honest"))));
@@ -875,7 +875,7 @@ class ProviderAccountsTest {
     void an_answer_from_before_a_reset_changes_no_rights() {
         admit("1", "ada");
         Instant beganAt = providers.now();
-        passwords.links().lockOut("ada", root);
+        passwords.links().lockOut("ada", false, root);
 
         assertThatThrownBy(() -> people.admit(PROVIDER, person("1", "ada", "admins"), CLIENT, beganAt))
                 .hasMessageContaining("was reset");

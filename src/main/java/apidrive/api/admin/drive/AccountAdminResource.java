@@ -96,7 +96,7 @@ public final class AccountAdminResource {
                 : policy.change(changes, actor, connection -> Accounts.create(connection, draft, actor));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
                 : account.email().map(email -> invite(account.name(), email, sendsMail, actor))
-                        .orElseGet(() -> passwordLink(account.name(), false, request));
+                        .orElseGet(() -> describe(account.name(), passwords.links().create(account.name(), actor)));
     }
 
     @PUT
@@ -120,12 +120,12 @@ public final class AccountAdminResource {
     @POST
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
-            @Context HttpServletRequest request) {
+            @QueryParam("lockNewAccounts") boolean includesNew, @Context HttpServletRequest request) {
         Audit.Actor actor = AccessFilter.actor(request);
-        if (!locksOut) {
+        if (!locksOut && !includesNew) {
             return describe(name, passwords.links().create(name, actor));
         }
-        PasswordLinks.LockOut done = passwords.links().lockOut(name, actor);
+        PasswordLinks.LockOut done = passwords.links().lockOut(name, includesNew, actor);
         return done.link().map(link -> describe(name, link))
                 .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null))
                 .with("AlsoLocked", done.alsoLocked().stream().limit(MAX_LOCKED_NAMES).toList())
