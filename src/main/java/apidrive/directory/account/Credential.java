@@ -20,6 +20,8 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
         Optional<Instant> usedAt, Optional<Instant> endsAt) {
     /** The name of a link that belongs to the e-mail address of its account. Other links have the account's name. */
     public static final String MAILED_LINK = "sent by e-mail";
+    /** The id of the access key from the settings of the nodes. No client can read its secret. */
+    public static final UUID OF_SETTINGS = UUID.fromString("00000000-0000-8000-8000-000000000053");
 
     /** Whether this is a link with the name {@link #MAILED_LINK}. */
     public boolean isMailed() {

@@ -12,10 +12,10 @@ import apidrive.directory.right.Subjects;
 /**
  * Ends the access that an intruder may have to an account. The transaction must have locked the account.
  *
- * @param password id of a new password, which stays with its sessions
+ * @param kept     id of a credential that stays with its sessions, such as a new password
  * @param provider kind of the identity provider through which the owner resets the account; its link stays
  */
-record Revocation(Connection connection, UUID account, Optional<UUID> password, Optional<String> provider) {
+record Revocation(Connection connection, UUID account, Optional<UUID> kept, Optional<String> provider) {
     private static final String DELETE_ALL =
             "DELETE FROM directory.credential WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String DELETE_OLD = DELETE_ALL + " AND kind IN ('password', 'link')";
@@ -49,13 +49,13 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
     private static final String END_UPLOADS =
             "UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ?";
 
-    Revocation(Connection connection, UUID account, Optional<UUID> password) {
-        this(connection, account, password, Optional.empty());
+    Revocation(Connection connection, UUID account, Optional<UUID> kept) {
+        this(connection, account, kept, Optional.empty());
     }
 
     /** Ends the old password, reset links, sign-ins with providers, and the sessions of all these. */
     void endSignIns() throws SQLException {
-        Sql.run(connection, DELETE_OLD, account, password.orElse(null));
+        Sql.run(connection, DELETE_OLD, account, kept.orElse(null));
         Sql.run(connection, END_PROVIDER_SESSIONS, account);
         endCloudSignIns(connection, account);
     }
@@ -74,7 +74,7 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password, 
     void endCredentials() throws SQLException {
         Sql.run(connection, SET_RESET, account);
         endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
-        Sql.run(connection, DELETE_ALL, account, password.orElse(null));
+        Sql.run(connection, DELETE_ALL, account, kept.orElse(null));
         Sql.run(connection, UNLINK, account, provider.orElse(null), provider.isEmpty());
         endUploads(connection, account);
     }

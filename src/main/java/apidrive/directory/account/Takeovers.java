@@ -36,9 +36,10 @@ final class Takeovers {
             SELECT DISTINCT person.account, ? || unnest(giver.sponsors || giver.name), 'reset'
               FROM directory.account AS person, directory.account AS giver
              WHERE person.account = ? AND giver.account <> person.account
-               AND (? OR person.reset_at IS NOT NULL
+               AND (person.reset_at IS NOT NULL
                     OR person.created_at + interval '1 hour'
                        < (SELECT created_at FROM directory.credential WHERE id = ?)
+                    OR EXISTS (SELECT FROM directory.credential WHERE account = person.account AND kind <> 'link')
                     OR EXISTS (SELECT FROM directory.provider_link WHERE account = person.account)
                     OR EXISTS (SELECT FROM directory.exposure WHERE account = person.account)
                     OR EXISTS (SELECT FROM directory.origin WHERE account = person.account AND kind <> 'email'))
@@ -64,8 +65,8 @@ final class Takeovers {
     /** Records who could have got the link with which a locked account sets its password. Call it before its use. */
     static void record(Connection connection, Account account, Credential link) throws SQLException {
         Sql.run(connection, DELETE_EARLIER, account.id(), link.id());
-        Sql.run(connection, RECORD, Sponsor.RESET_PREFIX, account.id(), account.hasPassword(), link.id(),
-                link.id(), link.isMailed(), account.id());
+        Sql.run(connection, RECORD, Sponsor.RESET_PREFIX, account.id(), link.id(), link.id(),
+                link.isMailed(), account.id());
     }
 
     /**
@@ -88,7 +89,7 @@ final class Takeovers {
         for (String name : names) {
             Account account = Accounts.lockForRevocation(connection, name);
             Audit.recordSideEffect(connection, actor, Exposures.END_ACCESS, name);
-            new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
+            new Revocation(connection, account.id(), Optional.of(Credential.OF_SETTINGS)).endEverything(false);
         }
         return List.copyOf(names);
     }

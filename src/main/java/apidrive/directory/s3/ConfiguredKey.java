@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.common.config.PublicAccess;
 import apidrive.common.config.S3Key;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * node that has lost its disk, or waits for a restore, is recognized by its empty directory.
  */
 public final class ConfiguredKey {
-    private static final UUID CREDENTIAL = UUID.fromString("00000000-0000-8000-8000-000000000053");
     private static final String EXISTS = "SELECT FROM directory.credential WHERE id = ?";
     private static final String LOOPBACK = "127.0.0.1";  // the node itself is the client
     private static final Audit.Actor ACTOR = new Audit.Actor("settings", null);
@@ -68,7 +66,7 @@ public final class ConfiguredKey {
         if (!isSetUp) {
             setUp();
         }
-        return new Credentials(database).find(CREDENTIAL)
+        return new Credentials(database).find(Credential.OF_SETTINGS)
                 .map(credential -> new AccessKeys.Key(credential.identity(), settings.secret()));
     }
 
@@ -111,9 +109,10 @@ public final class ConfiguredKey {
 
     private static Account createAccountAndCredential(Connection connection) throws SQLException {
         Account account = Accounts.lockAccountOfSettings(connection, ACTOR);
-        if (!Sql.exists(connection, EXISTS, CREDENTIAL)) {
+        if (!Sql.exists(connection, EXISTS, Credential.OF_SETTINGS)) {
             String name = Setting.S3_ACCESS_KEY.environmentKey();
-            Credentials.insert(connection, new TokenText(CREDENTIAL, Secret.random()), new Credential.Draft(
+            TokenText unused = new TokenText(Credential.OF_SETTINGS, Secret.random());
+            Credentials.insert(connection, unused, new Credential.Draft(
                     Optional.of(account.id()), Credential.Kind.ACCESS_KEY, name, false, Optional.empty()));
             Audit.recordSuccess(connection, ACTOR, "create-access-key", name);
         }

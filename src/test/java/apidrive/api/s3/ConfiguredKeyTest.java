@@ -1,6 +1,8 @@
 package apidrive.api.s3;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,6 +55,20 @@ class ConfiguredKeyTest {
             setPassword(node);
             assertThatThrownBy(s3::listBuckets).hasMessageContaining("Status Code: 403");
             assertThat(TestClient.of(node).status("GET", "/s3/logs/a")).isEqualTo(403);
+        }
+    }
+
+    @Test
+    void survives_the_lock_out_of_an_administrator_which_ends_a_password_that_they_could_have_chosen() {
+        try (TestNode node = TestNode.start(settings("first-secret")); S3Client s3 = client(node, "first-secret")) {
+            s3.listBuckets();
+            TestClient operator = administrator(node);
+            TestClient taken = reset(appoint(operator, "robbed"), "s3");
+
+            operator.ok("POST", "/api/admin/accounts/robbed/password-link?lockOut=true");
+
+            taken.get("/api/drive/account").is(401);
+            assertThat(s3.listBuckets().buckets()).hasSize(2);
         }
     }
 
