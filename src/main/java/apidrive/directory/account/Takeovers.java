@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Sponsor;
 
@@ -54,10 +55,12 @@ final class Takeovers {
              WHERE exposure.account = account.account AND sponsor = ? AND since > now() - interval '30 days'
                AND name <> ? AND account.account IS DISTINCT FROM ?::uuid
             RETURNING name""";
+    /** Without the lock, an account could make the lock-out fail by deleting itself. */
     private static final String NEW_ACCOUNTS = """
             SELECT name FROM directory.account
              WHERE ? = ANY (sponsors) AND created_at > now() - interval '30 days' AND NOT is_group
-               AND name <> ? AND account IS DISTINCT FROM ?::uuid""";
+               AND name <> ? AND account IS DISTINCT FROM ?::uuid
+               FOR KEY SHARE""";
 
     private Takeovers() {
     }
@@ -80,8 +83,9 @@ final class Takeovers {
             Audit.Actor actor) throws SQLException {
         Exposures.endWithAppointees(connection, sponsor, actor);  // first, because it suspends the unused links
         UUID spared = Origins.personBehind(connection, actor).orElse(null);
-        Set<String> names = new TreeSet<>(Sql.rows(connection, TAKE, row -> row.getString(1),
+        Set<String> taken = Set.copyOf(Sql.rows(connection, TAKE, row -> row.getString(1),
                 Sponsor.RESET_PREFIX + sponsor.name(), sponsor.name(), spared));
+        Set<String> names = new TreeSet<>(taken);
         if (includesNew) {
             names.addAll(Sql.rows(connection, NEW_ACCOUNTS, row -> row.getString(1), sponsor.name(), sponsor.name(),
                     spared));
@@ -90,6 +94,9 @@ final class Takeovers {
             Account account = Accounts.lockForRevocation(connection, name);
             Audit.recordSideEffect(connection, actor, Exposures.END_ACCESS, name);
             new Revocation(connection, account.id(), Optional.of(Credential.OF_SETTINGS)).endEverything(false);
+            if (taken.contains(name)) {  // the intruder's factor would keep the owner from using a mailed invitation
+                SecondFactors.delete(connection, account.id());
+            }
         }
         return List.copyOf(names);
     }

@@ -10,11 +10,15 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.List;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Spaces;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFactor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,6 +119,34 @@ class TakeoverTest {
 
         List.of(robbed, hidden, program).forEach(client -> client.get(OWN).is(401));
         spared.forEach(person -> person.get(OWN).is(200));
+    }
+
+    @Test
+    void a_new_account_that_deletes_itself_meanwhile_does_not_make_the_lock_out_fail() throws SQLException {
+        TestClient robbed = appoint(operator, "jo");
+        invite(robbed, "vanishing");
+        TestClient thief = reset(robbed, "jo");  // so the lock-out finds no origin of the new account to wait for
+
+        node.directory().overlap(deletion -> {
+            Spaces.delete(deletion, "vanishing");
+            Sql.run(deletion, "DELETE FROM directory.account WHERE name = 'vanishing'");
+        }, unused -> operator.ok("POST", ACCOUNTS + "jo/password-link?lockNewAccounts=true"));
+
+        thief.get(OWN).is(401);
+    }
+
+    @Test
+    void removes_the_second_factor_of_an_account_that_was_taken_over_but_not_that_of_a_newcomer() {
+        TestClient thief = appoint(operator, "kim");
+        invite(operator, "kai");
+        TestFactor.setUp(node, reset(thief, "kai"));
+        TestFactor.setUp(node, invite(thief, "kurt"));
+
+        operator.ok("POST", ACCOUNTS + "kim/password-link?lockNewAccounts=true");
+
+        assertThat(node.directory().texts(
+                "SELECT name FROM directory.second_factor JOIN directory.account USING (account)"))
+                .containsExactly("kurt");
     }
 
     @Test
