@@ -154,7 +154,7 @@ function alsoLocked({ Name, AlsoLocked = [], AlsoLockedCount = 0 }) {
   return AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
     unnamed > 0 && `, and ${unnamed} more in the audit log`,
     `. An intruder in the account ${Name} could have chosen their passwords. `,
-    'Give a new link to the people whom you know, and disable the others.');
+    'Send your colleagues new links. Disable any account that you do not recognize.');
 }
 
 function showLink(dialog, answer) {

@@ -29,8 +29,8 @@ final class Takeovers {
                 SELECT FROM directory.origin WHERE token = ? AND token_holder IS NOT DISTINCT FROM account)""";
 
     /**
-     * An account without a password is no new one if it was locked out, has had another way to sign in, or was invited
-     * again: by then it may have groups and shares.
+     * Skips only the first password of a new account. An account is not new if it has been reset, has had any way to
+     * sign in, or was invited again later: by then it may have groups and shares.
      */
     private static final String RECORD = """
             INSERT INTO directory.exposure (account, sponsor, server)
@@ -55,7 +55,7 @@ final class Takeovers {
              WHERE exposure.account = account.account AND sponsor = ? AND since > now() - interval '30 days'
                AND name <> ? AND account.account IS DISTINCT FROM ?::uuid
             RETURNING name""";
-    /** Without the lock, an account could make the lock-out fail by deleting itself. */
+    /** Without the row lock, an account could make the lock-out fail by deleting itself. */
     private static final String NEW_ACCOUNTS = """
             SELECT name FROM directory.account
              WHERE ? = ANY (sponsors) AND created_at > now() - interval '30 days' AND NOT is_group
