@@ -2,7 +2,7 @@
 
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
-import { button, form, openDialog, submit } from '../shared/forms.js';
+import { button, doneButton, form, openDialog, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { pageCard } from '../shared/parts.js';
 import { signOut } from '../shared/session.js';
@@ -36,6 +36,6 @@ function endEverything(name, { IsAdministrator }, signInAgain, reload) {
     send('POST', drive('sign-on/reset')).then(async () => {
       await reload();
       dialog.show(el('p', { role: 'status' }, 'Only this browser is still signed in.'),
-        el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
+        doneButton(dialog, 'primary'));
     }, (failure) => (failure.status === 403 ? askForSignIn() : Promise.reject(failure)))));
 }

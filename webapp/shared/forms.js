@@ -136,6 +136,9 @@ export function openDialog(title) {
   return { show, close, closed };
 }
 
+/** The last row of a dialog that only shows a result. `kind` is as for `button`. */
+export const doneButton = (dialog, kind) => el('div', { class: 'buttons' }, button('Done', dialog.close, kind));
+
 /** Asks before an action that cannot be undone. The dialog stays open with the error if `act` fails. */
 export function confirmAction(title, text, label, act) {
   const dialog = openDialog(title);

@@ -2,7 +2,7 @@
 
 import { el } from '../../shared/dom.js';
 import {
-  button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit,
+  button, copyField, doneButton, endField, endsAt, field, form, iconButton, openDialog, submit,
 } from '../../shared/forms.js';
 import { send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
@@ -86,7 +86,7 @@ async function create(kind, account, reload) {
       copyField(kind.secret, credential.Secret, 'primary'),
       kind.id === 'access-key' && el('p', {}, 'Choose path-style addresses, and any region. ',
         el('a', { href: S3_GUIDE, target: '_blank' }, 'How to set up S3 programs')),
-      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+      doneButton(dialog));
     await reload();
   }));
 }

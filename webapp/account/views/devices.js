@@ -1,7 +1,7 @@
 // The computers and phones whose sync apps use the account, and how to connect another.
 
 import { el } from '../../shared/dom.js';
-import { button, copyField, openDialog } from '../../shared/forms.js';
+import { button, copyField, doneButton, openDialog } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
@@ -60,7 +60,7 @@ function instructions(onScan) {
 async function showCode(account, reload) {
   const dialog = openDialog('Connect a phone');
   const conclude = (...text) => dialog.show(el('p', { role: 'status' }, text),
-    el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
+    doneButton(dialog, 'primary'));
   const created = await send('POST', drive('account/devices/code'))
     .catch((failure) => conclude(sentence(failure.message)));
   if (!created) {

@@ -2,7 +2,7 @@
 
 import { el } from '../../shared/dom.js';
 import {
-  confirmAction, button, field, form, newPasswordField, openDialog, option, submit,
+  button, confirmAction, doneButton, field, form, newPasswordField, openDialog, option, submit,
 } from '../../shared/forms.js';
 import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
@@ -59,7 +59,7 @@ function changePassword(session, reload) {
     await reload();
     dialog.show(el('p', { role: 'status' },
       `Your password is changed. App passwords, tokens and access keys ${ends ? 'no longer' : 'still'} work.`),
-      el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
+      doneButton(dialog, 'primary'));
   }));
 }
 

@@ -3,7 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { dayAndTime, plural, sentence } from '../../shared/format.js';
 import {
-  button, confirmAction, copyField, field, form, openDialog, select, submit, VERBATIM,
+  VERBATIM, button, confirmAction, copyField, doneButton, field, form, openDialog, select, submit,
 } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { empty, head } from '../../shared/parts.js';
@@ -112,7 +112,7 @@ async function test(url) {
   const { Error: reason } = await send('POST', `${url}/test`).catch(({ message }) => ({ Error: message }));
   dialog.show(el('p', { class: reason ? 'error' : '', role: 'alert' },
     reason ? `Not delivered: ${reason}.` : 'The receiver has accepted the test message.'),
-  el('div', { class: 'buttons' }, button('Done', dialog.close)));
+  doneButton(dialog));
 }
 
 function create(spaces, account, refresh) {
@@ -137,7 +137,7 @@ function create(spaces, account, refresh) {
       { Path: pathOf(values.folder), Url: values.url.trim(), Filters: values.events ? [filter] : [] });
     dialog.show(el('p', {}, 'Copy the secret now: it is not shown again. The receiver needs it to ',
       el('a', { href: `${GUIDE}#verifying-a-message`, target: '_blank' }, 'verify the messages'), '.'),
-    copyField('Secret', secret, 'primary'), el('div', { class: 'buttons' }, button('Done', dialog.close)));
+    copyField('Secret', secret, 'primary'), doneButton(dialog));
     await refresh();
   }));
 }

@@ -4,7 +4,7 @@
 import { copyWithFeedback } from '../../../shared/copy.js';
 import { el } from '../../../shared/dom.js';
 import { sentence } from '../../../shared/format.js';
-import { button, field, form, openDialog, submit, VERBATIM } from '../../../shared/forms.js';
+import { VERBATIM, button, doneButton, field, form, openDialog, submit } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
 import { rememberPlace, returnAddress } from '../../provider-trip.js';
@@ -68,7 +68,7 @@ export function reconnect({ Id, Kind, Name }, { scope, providers, refresh }) {
     async (values) => {
       await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
       dialog.show(el('p', {}, 'That works. The list shows it within a minute.'),
-        el('div', { class: 'buttons' }, button('Done', dialog.close)));
+        doneButton(dialog));
       await refresh();
     }));
 }

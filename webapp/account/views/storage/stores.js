@@ -2,7 +2,7 @@
 
 import { el } from '../../../shared/dom.js';
 import { bytes, date, plural, sentence } from '../../../shared/format.js';
-import { button, confirmAction, form, iconButton, openDialog, submit } from '../../../shared/forms.js';
+import { button, confirmAction, doneButton, form, iconButton, openDialog, submit } from '../../../shared/forms.js';
 import { send } from '../../../shared/http.js';
 import { iconTile } from '../../../shared/icons.js';
 import { canReconnect, reconnect } from './add-store.js';
@@ -80,7 +80,7 @@ function verify(name, stores, { url }) {
       await send('POST', `${url}/${Id}/verify`);
     }
     dialog.show(el('p', {}, 'The check has started. If it finds damage, this page shows the repair.'),
-      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+      doneButton(dialog));
   }));
 }
 

@@ -1,7 +1,7 @@
 // The dialogs that let a person in: invitations, reset links, and the removal of a lost second factor.
 
 import {
-  button, confirmAction, emailField, field, form, linkField, nameField, openDialog, option, submit,
+  button, confirmAction, doneButton, emailField, field, form, linkField, nameField, openDialog, option, submit,
 } from '../../../shared/forms.js';
 import { sentence, until } from '../../../shared/format.js';
 import * as api from '../../api.js';
@@ -145,8 +145,6 @@ export function removeFactor({ Name }, { reload, notify }) {
       notify(`The second factor of ${Name} is removed.`);
     });
 }
-
-const doneButton = (dialog, style) => el('div', { class: 'buttons' }, button('Done', dialog.close, style));
 
 /** Names the further accounts that a lock-out has locked, if any. */
 function alsoLocked({ Name, AlsoLocked = [], AlsoLockedCount = 0 }) {

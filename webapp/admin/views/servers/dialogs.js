@@ -1,6 +1,6 @@
 // The dialogs that add and forget servers.
 
-import { button, copyField, form, isLoopback, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, copyField, doneButton, form, isLoopback, openDialog, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
@@ -17,7 +17,7 @@ export async function addServer() {
     dialog.show(el('p', {}, 'This network is open, so a new server needs no token. Read ', guide, '.'), warning,
       copyField('Command', `java -jar apidrive.war serve --open-network true --network ${Name} --join ${Url}`,
         'primary'),
-      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+      doneButton(dialog));
     return;
   }
   dialog.show(form([
@@ -30,7 +30,7 @@ export async function addServer() {
       el('p', {}, 'Run this on the new server within an hour. It works once, and is not shown again.'),
       copyField('Command', `java -jar apidrive.war serve --join ${Token}`, 'primary'),
       el('p', {}, 'On another machine, add ', ...address(), `. It must be able to reach this server at ${Url}.`),
-      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+      doneButton(dialog));
   }));
 }
 

@@ -1,6 +1,6 @@
 // Tokens for programs, and links for people.
 
-import { button, copyField, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, copyField, doneButton, field, form, openDialog, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, intro, table } from '../../dom.js';
@@ -51,7 +51,7 @@ function create(reload) {
       { Name: values.name.trim(), Kind: values.role === 'writer' ? 'writer' : undefined });
     dialog.show(el('p', {}, 'Copy it now: it is not shown again.'),
       isLink ? copyField('Link', answer.Url, 'primary') : copyField('Token', answer.Token, 'primary'),
-      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+      doneButton(dialog));
     await reload();
   }));
 }
