@@ -85,7 +85,7 @@ const KINDS = {
     `${Name} is no longer an administrator, and what this account has set up is suspended.`],
   member: ({ Name, Space }) => ['people', `${Name} is a member of ${Space}`, null, `${Name} leaves the group.`],
   role: ({ Name, Space, Details }) => ['people', `${Name} as ${Details.Role} of ${Space}`,
-    'Was given this role by a manager', `${Name} stays outside the group.`],
+    'Got this role from a manager or an administrator', `${Name} stays outside the group.`],
   'join-token': ({ Details }) => ['server', 'A server was given a join token',
     `If you do not know the server ${Details.Server ?? ''}, an operator must expel it`, null],
 };

@@ -19,8 +19,8 @@ export const administratorOption = (attributes) =>
     'Manages people and servers, and can open all files.');
 
 const newAccountsOption = (label) => option(label, { type: 'checkbox', name: 'newAccounts' },
-  'An intruder may have created accounts. This locks all that came through this administrator in the last 30 days, '
-  + 'except yours. Real colleagues then need a new link.');
+  'Locks the accounts and suspends the group memberships that came through this administrator in the last 30 days, '
+  + 'except yours. Real colleagues then need a new link, and you must restore their memberships.');
 
 const lockAccount = (name, includesNew) =>
   api.post(`accounts/${encodeURIComponent(name)}/password-link?lockOut=true&lockNewAccounts=${Boolean(includesNew)}`);
@@ -100,19 +100,24 @@ export async function resetPassword(account, { reload }) {
 
 /** Resets an account that has no password here. The password link of the answer is not needed. */
 export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify }) {
-  confirmAction(`End all access of ${Name}?`, 'Choose this if an intruder may be using the account, and first change '
-    + `its password at ${Provider}. Its sessions, devices and keys end, and its links and shares are suspended until `
-    + `${Name} has reviewed them. If the account was linked by hand, you must link it again.${IsAdministrator
-      ? ' Single sign-on is suspended too if this administrator has changed it; keep it in your review.' : ''}`,
-  'End all access', async () => {
-    const answer = await lockAccount(Name, false);
-    await reload();
-    if (answer.AlsoLockedCount) {
-      const dialog = openDialog('More accounts are locked');
-      dialog.show(alsoLocked(answer), doneButton(dialog, 'primary'));
+  const dialog = openDialog(`End all access of ${Name}?`);
+  dialog.show(form([
+    el('p', {}, `Choose this if an intruder may be using the account, and first change its password at ${Provider}. `
+      + `Its sessions, devices and keys end, and its links and shares are suspended until ${Name} has reviewed them. `
+      + 'If the account was linked by hand, you must link it again.'),
+    IsAdministrator && el('p', {},
+      'Single sign-on is suspended too if this administrator has changed it; keep it in your review.'),
+    IsAdministrator && newAccountsOption('Lock new accounts too'),
+  ], [button('Cancel', dialog.close), submit('End all access', 'danger')], async ({ newAccounts }) => {
+    const effects = sideEffects(await lockAccount(Name, newAccounts));
+    dialog.close();
+    if (effects.length > 0) {
+      const result = openDialog('Other people are affected');
+      result.show(...effects, doneButton(result, 'primary'));
     }
+    await reload();
     notify(`All access of ${Name} has ended.`);
-  });
+  }));
 }
 
 /** An intruder may have deleted the robbed account, or turned it into a group, after appointing others. */
@@ -126,7 +131,7 @@ export function lockOutDeleted({ reload, notify }) {
     newAccountsOption('Lock new accounts too'),
   ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name, newAccounts }) => {
     const link = await lockAccount(name.trim(), newAccounts);
-    if (link.Url === null && !link.AlsoLockedCount) {
+    if (link.Url === null && sideEffects(link).length === 0) {
       dialog.close();
     } else {
       showLink(dialog, link);
@@ -146,20 +151,24 @@ export function removeFactor({ Name }, { reload, notify }) {
     });
 }
 
-/** Names the further accounts that a lock-out has locked, if any. */
-function alsoLocked({ Name, AlsoLocked = [], AlsoLockedCount = 0 }) {
+/** Returns a paragraph for each kind of effect that a lock-out had on other people. */
+function sideEffects({ Name, AlsoLocked = [], AlsoLockedCount = 0, SuspendedMemberships = 0 }) {
   const unnamed = AlsoLockedCount - AlsoLocked.length;
-  return AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
-    unnamed > 0 && `, and ${unnamed} more in the audit log`,
-    `. An intruder in the account ${Name} could have chosen their passwords. `,
-    'Send your colleagues new links. Disable any account that you do not recognize.');
+  return [
+    AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
+      unnamed > 0 && `, and ${unnamed} more in the audit log`,
+      `. An intruder in the account ${Name} could have chosen their passwords. `,
+      'Send your colleagues new links. Disable any account that you do not recognize.'),
+    SuspendedMemberships > 0 && el('p', {}, el('strong', {}, `Suspended group memberships: ${SuspendedMemberships}`),
+      '. Each administrator can restore them in the review on their account page.'),
+  ].filter(Boolean);
 }
 
 function showLink(dialog, answer) {
   const { Name, Url, EndsAt, SentTo, MailFailure } = answer;
   if (Url === null) {
     dialog.show(el('p', {}, `${Name} is locked out, but gets no link: the account is gone, or has no password here.`),
-      alsoLocked(answer), doneButton(dialog, 'primary'));
+      ...sideEffects(answer), doneButton(dialog, 'primary'));
     return;
   }
   dialog.show(MailFailure && el('p', { class: 'error' }, `The e-mail was not sent: ${sentence(MailFailure)}`),
@@ -167,5 +176,5 @@ function showLink(dialog, answer) {
       : `Send this link to ${Name}, who chooses a password with it. `,
     `It works once, ${until(EndsAt)}, and is not shown again.`),
     linkField('Link', Url, SentTo ? '' : 'primary'),
-    alsoLocked(answer), doneButton(dialog, SentTo ? 'primary' : ''));
+    ...sideEffects(answer), doneButton(dialog, SentTo ? 'primary' : ''));
 }

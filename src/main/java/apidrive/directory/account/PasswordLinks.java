@@ -17,6 +17,7 @@ import java.util.UUID;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.factor.SecondFactors;
+import apidrive.directory.origin.NewMembers;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.origin.Sponsor;
@@ -37,10 +38,11 @@ public final class PasswordLinks {
     /**
      * The result of a lock-out.
      *
-     * @param link       empty for an account of the LDAP server, a group and a deleted account
-     * @param alsoLocked the sorted names of the accounts that the locked one could have taken over or created
+     * @param link                 empty for an account of the LDAP server, a group and a deleted account
+     * @param alsoLocked           sorted names of the accounts that the locked one could have taken over or created
+     * @param suspendedMemberships the result of {@link NewMembers#suspend}, or 0
      */
-    public record LockOut(Optional<Link> link, List<String> alsoLocked) {
+    public record LockOut(Optional<Link> link, List<String> alsoLocked, int suspendedMemberships) {
     }
 
     private final Database database;
@@ -64,7 +66,8 @@ public final class PasswordLinks {
      * Ends the password of an account and everything else now, and creates a link like {@link #create}. For a group
      * or a deleted account, suspends the appointees of the person who had that name. Throws NOT_FOUND.
      *
-     * @param includesNew whether to lock the accounts that came through this one in the last 30 days too
+     * @param includesNew whether to lock the accounts that came through this one in the last 30 days too, and
+     *                    to suspend its {@link NewMembers}
      */
     public LockOut lockOut(String name, boolean includesNew, Audit.Actor actor) {
         return PriorityTransaction.ofLockOut(database, actor)
@@ -106,9 +109,7 @@ public final class PasswordLinks {
             if (!NOT_FOUND.matches(e)) {
                 throw e;
             }
-            Sponsor deleted = Sponsor.findDeleted(connection, Account.parseName(name).orElse("")).orElseThrow(() ->
-                    NOT_FOUND.because("there is no account '" + name + "', and none that remains came through it"));
-            return lockOutAppointees(connection, deleted, includesNew, actor);
+            return lockOutAppointees(connection, requireDeleted(connection, name, includesNew), includesNew, actor);
         }
         if (account.isGroup()) {
             return lockOutAppointees(connection, Sponsor.of(account), includesNew, actor);
@@ -118,16 +119,34 @@ public final class PasswordLinks {
         new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
         SecondFactors.delete(connection, account.id());
         // Not only for an administrator: an intruder may have demoted the account.
-        List<String> alsoLocked = Takeovers.endWithExposures(connection, Sponsor.of(account), includesNew, actor);
+        LockOut others = lockOutOthers(connection, Sponsor.of(account), includesNew, actor);
         Optional<Link> link = LdapAccounts.includes(connection, account.id()) ? Optional.empty()
                 : Optional.of(insert(connection, account, account.name(), creator));
-        return new LockOut(link, alsoLocked);
+        return new LockOut(link, others.alsoLocked(), others.suspendedMemberships());
+    }
+
+    /** The origins of {@link NewMembers} do not name a deleted account, so for them any recent deletion counts. */
+    private static Sponsor requireDeleted(Connection connection, String typedName, boolean includesNew)
+            throws SQLException {
+        String name = Account.parseName(typedName).orElse("");
+        if (includesNew && Audit.wasDeletedLately(connection, name)) {
+            return new Sponsor(name, Optional.empty());
+        }
+        return Sponsor.findDeleted(connection, name).orElseThrow(() ->
+                NOT_FOUND.because("there is no account '" + typedName + "', and none that remains came through it"));
     }
 
     private static LockOut lockOutAppointees(Connection connection, Sponsor sponsor, boolean includesNew,
             Audit.Actor actor) throws SQLException {
         Audit.recordSuccess(connection, actor, LOCK_OUT, sponsor.name());
-        return new LockOut(Optional.empty(), Takeovers.endWithExposures(connection, sponsor, includesNew, actor));
+        return lockOutOthers(connection, sponsor, includesNew, actor);
+    }
+
+    private static LockOut lockOutOthers(Connection connection, Sponsor sponsor, boolean includesNew,
+            Audit.Actor actor) throws SQLException {
+        List<String> locked = Takeovers.endWithExposures(connection, sponsor, includesNew, actor);
+        return new LockOut(Optional.empty(), locked,
+                includesNew ? NewMembers.suspend(connection, sponsor, Origins.personBehind(connection, actor)) : 0);
     }
 
     /** Returns the actor if the link needs an origin. An account's own links need none: its reset deletes them. */

@@ -32,7 +32,7 @@ public enum OriginKind {
     ACCOUNT(false),
     /** The rights of an administrator, given to an account. Only {@link Appointees#suspend} suspends them. */
     ADMINISTRATOR(false),
-    /** A membership in a group that an administrator or an identity provider has set. */
+    /** A membership in a group that an administrator or an identity provider has set. See {@link NewMembers}. */
     MEMBER(false),
     /** A role that a manager has given. Like a share of the whole space, it could let an intruder back in. */
     ROLE(true),

@@ -129,9 +129,15 @@ public final class Suspension {
         finish(connection, appointee);
     }
 
-    /** Suspends the things whose origins the statement {@code mark} marks, and returns as {@code number, kind}. */
-    static void suspend(Connection connection, String mark, Object... values) throws SQLException {
-        ofFormerMembers(connection, apply(connection, mark, values));
+    /**
+     * Suspends the things whose origins the statement {@code mark} marks, and returns as {@code number, kind}.
+     *
+     * @return how many of these origins are roles
+     */
+    static int suspend(Connection connection, String mark, Object... values) throws SQLException {
+        List<FormerMember> members = apply(connection, mark, values);
+        ofFormerMembers(connection, members);
+        return members.size();
     }
 
     /** Ends the sessions from the account's tokens and links, and lets others review what it no longer manages. */

@@ -3,6 +3,7 @@ package apidrive.api.accounts;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.createGroup;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.reset;
@@ -119,6 +120,51 @@ class TakeoverTest {
 
         List.of(robbed, hidden, program).forEach(client -> client.get(OWN).is(401));
         spared.forEach(person -> person.get(OWN).is(200));
+    }
+
+    @Test
+    void on_request_suspends_new_members_and_what_they_have_set_up_until_they_are_kept() {
+        TestClient robbed = appoint(operator, "lea");
+        TestClient actor = appoint(operator, "lou");
+        TestClient accomplice = invite(operator, "lars");
+        TestClient friend = invite(operator, "lena");
+        List<TestClient> spared = List.of(invite(operator, "long-standing"), invite(operator, "lucy"));
+        createGroup(robbed, "legal", "long-standing:editor");
+        node.directory().execute(
+                "UPDATE directory.origin SET created_at = now() - interval '31 days' WHERE kind = 'member'");
+        operator.ok("PUT", ACCOUNTS + "legal/members/lucy");
+        robbed.ok("PUT", ACCOUNTS + "legal/members/lou");
+        robbed.ok("PUT", ACCOUNTS + "legal/members/lars?role=viewer");
+        appoint(robbed, "leo").ok("PUT", ACCOUNTS + "legal/members/lars?role=manager");
+        accomplice.ok("PUT", "/api/drive/groups/legal/members/lena", "Role", "viewer");
+        accomplice.write(FILES + "legal/file", "secret");
+        String link = createLink(accomplice, "legal/file");
+
+        Reply answer = actor.json("POST", ACCOUNTS + "lea/password-link?lockNewAccounts=true").is(200);
+
+        List.of(accomplice, friend).forEach(person -> person.get(FILES + "legal/file").is(404));
+        friend.signedOut().get(link).is(404);
+        spared.forEach(person -> person.get(FILES + "legal/file").is(200));
+        assertThat(answer.text()).contains("\"SuspendedMemberships\":1");
+
+        actor.ok("POST", OWN + "/review/keep", "IsAll", true);
+
+        friend.get(FILES + "legal/file").is(200);
+        accomplice.ok("PUT", "/api/drive/groups/legal/members/lena", "Role", "editor");
+    }
+
+    @Test
+    void deleting_the_robbed_account_hides_no_new_member() {
+        TestClient accomplice = invite(operator, "max");
+        String token = appoint(operator, "mia").ok("POST", "/api/admin/tokens", "Name", "script", "Role", "admin")
+                .text("Token").orElseThrow();
+        createGroup(operator.signedOut().bearer(token), "marketing", "max:editor");
+        accomplice.write(FILES + "marketing/file", "secret");
+        operator.ok("DELETE", ACCOUNTS + "mia");
+
+        operator.ok("POST", ACCOUNTS + "mia/password-link?lockNewAccounts=true");
+
+        accomplice.get(FILES + "marketing/file").is(404);
     }
 
     @Test

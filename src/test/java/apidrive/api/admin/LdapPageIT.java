@@ -1,6 +1,7 @@
 package apidrive.api.admin;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.createGroup;
 import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +10,7 @@ import java.util.List;
 
 import apidrive.app.TestNode;
 import apidrive.testing.Slapd;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -26,9 +28,10 @@ class LdapPageIT {
             setUp(browser, node, slapd);
             findExistingAccount(browser);
             signIn(browser, node);
+            browser.signIn(node);
+            endAccess(browser, node);
 
             slapd.close();
-            browser.signIn(node);
             browser.show("settings/ldap");
             browser.click("Compare now");
             browser.awaitText("disabled no account");
@@ -36,6 +39,28 @@ class LdapPageIT {
             browser.show("overview");
             browser.awaitText("accepts no connection");
         }
+    }
+
+    private static void endAccess(AdminBrowser browser, TestNode node) {
+        administrator(node).ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);
+        TestClient client = TestClient.of(node);
+        TestClient robbed =
+                client.session(client.json("POST", "/api/drive/session", "Name", "ada", "Password", Slapd.PASSWORD));
+        invite(robbed, "mallory");
+        createGroup(robbed, "finance", "bob:editor");
+
+        browser.show("people");
+        browser.click(By.cssSelector("[aria-label='Edit ada']"));
+        browser.click("End all access");
+        browser.click(By.name("newAccounts"));
+        browser.screenshot("end-access");
+        browser.click("End all access");
+
+        browser.await("the result", () -> browser.find("dialog[open]").getText().contains("Also locked: mallory."));
+        assertThat(browser.find("dialog[open]").getText()).contains("Suspended group memberships: 1.");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("end-access-result");
+        browser.click("Done");
     }
 
     private static void setUp(AdminBrowser browser, TestNode node, Slapd slapd) {

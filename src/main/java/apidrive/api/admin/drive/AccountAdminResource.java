@@ -129,7 +129,8 @@ public final class AccountAdminResource {
         return done.link().map(link -> describe(name, link))
                 .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null))
                 .with("AlsoLocked", done.alsoLocked().stream().limit(MAX_LOCKED_NAMES).toList())
-                .with("AlsoLockedCount", done.alsoLocked().size());
+                .with("AlsoLockedCount", done.alsoLocked().size())
+                .with("SuspendedMemberships", done.suspendedMemberships());
     }
 
     /** Invites an account again. {@code Email} must be its address, so that an administrator has seen it. */
