@@ -9,7 +9,7 @@ import { el } from '../../dom.js';
 import { claimQuestion } from './claim.js';
 
 export const ALSO_LOCKED = 'For a present or former administrator, this can also lock people who used a reset link '
-  + 'in the last 30 days. The audit log names them.';
+  + 'or were linked to single sign-on in the last 30 days. The audit log names them.';
 
 export const displayNameField = (value) =>
   field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });
@@ -105,8 +105,9 @@ export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify 
     el('p', {}, `Choose this if an intruder may be using the account, and first change its password at ${Provider}. `
       + `Its sessions, devices and keys end, and its links and shares are suspended until ${Name} has reviewed them. `
       + 'If the account was linked by hand, you must link it again.'),
-    IsAdministrator && el('p', {},
-      'Single sign-on is suspended too if this administrator has changed it; keep it in your review.'),
+    el('p', {}, ALSO_LOCKED),
+    IsAdministrator && el('p', {}, 'Single sign-on is suspended too if this administrator has changed it. '
+      + 'Check its settings before you keep it in your review.'),
     IsAdministrator && newAccountsOption('Lock new accounts too'),
   ], [button('Cancel', dialog.close), submit('End all access', 'danger')], async ({ newAccounts }) => {
     const effects = sideEffects(await lockAccount(Name, newAccounts));
@@ -157,8 +158,9 @@ function sideEffects({ Name, AlsoLocked = [], AlsoLockedCount = 0, SuspendedMemb
   return [
     AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
       unnamed > 0 && `, and ${unnamed} more in the audit log`,
-      `. An intruder in the account ${Name} could have chosen their passwords. `,
-      'Send your colleagues new links. Disable any account that you do not recognize.'),
+      `. An intruder in the account ${Name} could have signed in to them. `,
+      'Send your colleagues new password links, or link their accounts to single sign-on again. ',
+      'Disable any account that you do not recognize.'),
     SuspendedMemberships > 0 && el('p', {}, el('strong', {}, `Suspended group memberships: ${SuspendedMemberships}`),
       '. Each administrator can restore them in the review on their account page.'),
   ].filter(Boolean);

@@ -32,9 +32,15 @@ public final class Exposures {
             INSERT INTO directory.exposure (account, sponsor, server)
             SELECT ?, unnest(server_sponsors), server FROM directory.provider WHERE id = ?
                 ON CONFLICT (account, sponsor, server) DO UPDATE SET is_trusted = false WHERE exposure.is_trusted""";
+    /** An unlink counts from the time of the link, through which an intruder may have created credentials. */
     private static final String RECORD_LINK = """
-            INSERT INTO directory.exposure (account, sponsor, server)
-            SELECT ?, unnest(sponsors || name), ? FROM directory.account WHERE account = ?::uuid
+            INSERT INTO directory.exposure (account, sponsor, server, since)
+            SELECT given.account, new.sponsor, given.server, COALESCE(link.since, now())
+              FROM (SELECT ?::uuid, ?::text) AS given (account, server)
+             CROSS JOIN (SELECT unnest(sponsors || name) FROM directory.account WHERE account = ?::uuid)
+                AS new (sponsor)
+              LEFT JOIN directory.exposure AS link
+                ON (link.account, link.sponsor, link.server) = (given.account, new.sponsor, '')
                 ON CONFLICT DO NOTHING""";
     /**
      * The {@code server} of an exposure through a password. No provider has this server, so a reset also ends the
@@ -122,6 +128,7 @@ public final class Exposures {
     /** Records that an administrator has linked an account; {@code sponsor} is empty if no account answers for it. */
     public static void recordLink(Connection connection, UUID account, Optional<UUID> sponsor) throws SQLException {
         Sql.run(connection, RECORD_LINK, account, "", sponsor.orElse(null));
+        TakeoverRecords.addChangedSignIn(connection, account, sponsor);
     }
 
     /**

@@ -210,7 +210,7 @@ public final class Passwords {
         return transaction.callOwnReset(owner.name(), spared, connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.holder(connection, link.id());
-            Takeovers.record(connection, account, link);
+            TakeoverRecords.addPassword(connection, account, link);
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw PasswordLinks.ended();
             }

@@ -335,7 +335,7 @@ class ProviderAccountsTest {
         assertThat(accounts.findByEmail("thief@example.org")).isPresent();
         assertThat(accounts.findByResetEmail("thief@example.org")).isEmpty();
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(accounts.get("victim").email()).isEmpty();
         accounts.setEmail("victim", Optional.of("thief@example.org"), root);
@@ -413,7 +413,7 @@ class ProviderAccountsTest {
         Provider moved = withServer(OIDC, "moved");
         providers.save(moved, localAdministrator("victim", OPERATOR));
         String token = token(signIn(moved, "wanda"));
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         switch (decision) {
             case "keep" -> providers.save(moved, root);
@@ -435,7 +435,7 @@ class ProviderAccountsTest {
         String stolen = token(signIn(evil, "wanda"));
         providers.save(withServer(kind, "good"), victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(works(stolen)).isFalse();
     }
@@ -480,7 +480,7 @@ class ProviderAccountsTest {
         groups.map(OIDC, "staff", Optional.of("finance"), victim);
         providers.delete(OIDC, victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(new Reviews(runner, null).page(victim.account().orElseThrow(), Long.MAX_VALUE))
                 .anyMatch(item -> item.kind() == OriginKind.MEMBER && item.space().equals(Optional.of("finance")));
@@ -492,12 +492,12 @@ class ProviderAccountsTest {
         localAdministrator("boss", OPERATOR);
         links.add(OIDC, person("thief", "thief"));
         links.link(OIDC, "thief", Optional.of("boss"), victim);
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
         new Reviews(runner, null).keep(Optional.empty(), true, root);
         String stolen = token(signIn(PROVIDER, "thief"));
         providers.delete(OIDC, root);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(works(stolen)).isFalse();
     }
@@ -533,7 +533,7 @@ class ProviderAccountsTest {
         signIn(PROVIDER, "wanda");
         setPassword("wanda", victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(accounts.get("wanda").hasPassword()).isFalse();
     }
@@ -581,7 +581,7 @@ class ProviderAccountsTest {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         signIn(PROVIDER, "boss", "admins");
         setPassword("boss", victim);
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(admit("boss", "boss", "admins").isAdministrator()).isFalse();
         new Reviews(runner, null).keep(Optional.empty(), true, root);
@@ -627,7 +627,7 @@ class ProviderAccountsTest {
         providers.delete(LDAP, victim);
         accounts.update("boss", new AccountUpdate(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
         signIn(PROVIDER, "boss", "admins");
 
         assertThat(new Credentials(runner).authenticate(stolen).orElseThrow().isAdministrator()).isFalse();
@@ -642,7 +642,7 @@ class ProviderAccountsTest {
         admit("1", "accomplice", "finance");
         providers.delete(OIDC, victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(new Reviews(runner, null).page(root.account().orElseThrow(), Long.MAX_VALUE))
                 .filteredOn(item -> item.name().equals(Optional.of("accomplice"))).map(item -> item.kind())
@@ -812,7 +812,51 @@ class ProviderAccountsTest {
         links.find(OIDC, "thief").ifPresent(link -> links.unlink(OIDC, "thief", victim));
         links.link(OIDC, "wanda", Optional.of("wanda"), victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
+
+        assertThat(works(stolen)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "own password link", "new provider"})
+    void a_lock_out_ends_the_access_to_an_account_that_was_linked(String removal) {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        localAdministrator("wanda", OPERATOR);
+        Sessions.Opened thief = linkThief("wanda", victim);
+        String stolen = token(removal.equals("own password link") ? setPassword("wanda", actor(thief)) : thief);
+        runner.run(connection -> Accounts.setAdministrator(connection, "wanda", false, victim));
+        if (removal.equals("new provider")) {
+            providers.delete(OIDC, victim);
+            providers.save(PROVIDER, victim);
+        }
+
+        assertThat(passwords.links().lockOut("victim", false, root).alsoLocked()).containsExactly("wanda");
+
+        assertThat(works(stolen)).isFalse();
+        assertThat(links.of(accounts.get("wanda").id())).isEmpty();
+    }
+
+    @Test
+    void a_reset_ends_the_credentials_from_between_a_link_and_its_removal() {
+        Audit.Actor victim = localAdministrator("victim", OPERATOR);
+        accounts.create(Accounts.Draft.person("wanda", Optional.empty(), Optional.empty()), root);
+        String stolen = token(linkThief("wanda", victim));
+        links.unlink(OIDC, "thief", victim);
+
+        setPassword("victim", root);
+
+        assertThat(works(stolen)).isFalse();
+    }
+
+    @Test
+    void on_request_a_lock_out_ends_the_access_through_a_new_server_that_is_still_in_the_settings() {
+        signIn(PROVIDER, "wanda");
+        database.execute("UPDATE directory.account SET created_at = now() - interval '31 days'");
+        Provider evil = withServer(OIDC, "evil");
+        providers.save(evil, localAdministrator("victim", OPERATOR));
+        String stolen = token(signIn(evil, "wanda"));
+
+        passwords.links().lockOut("victim", true, root);
 
         assertThat(works(stolen)).isFalse();
     }
@@ -824,7 +868,7 @@ class ProviderAccountsTest {
         TokenText link = passwords.links().create("boss", actor(linkThief("boss", victim))).token();
         accounts.update("boss", new AccountUpdate(Optional.empty(), Optional.of(false), Optional.empty()), victim);
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(new Credentials(runner).find(link.text())).isEmpty();
     }
@@ -835,7 +879,7 @@ class ProviderAccountsTest {
         accounts.create(Accounts.Draft.person("wanda", Optional.empty(), Optional.empty()), root);
         String token = token(linkThief("wanda", localAdministrator("victim", OPERATOR)));
         if (isReset) {
-            passwords.links().lockOut("victim", false, root);
+            lockOutVictimLate();
             providers.save(PROVIDER, root);
         }
 
@@ -853,7 +897,7 @@ class ProviderAccountsTest {
                 SELECT gen_random_uuid(), space, 'box', 'box', 'box', true
                   FROM directory.space WHERE name = 'boss'""");
 
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
 
         assertThat(database.number("SELECT count(*) FROM directory.store WHERE allows_sign_in")).isZero();
     }
@@ -863,7 +907,7 @@ class ProviderAccountsTest {
         Audit.Actor boss = localAdministrator("boss", OPERATOR);
         accounts.setEmail("boss", Optional.of("boss@example.org"), boss);
         linkThief("boss", localAdministrator("victim", OPERATOR));
-        passwords.links().lockOut("victim", false, root);
+        lockOutVictimLate();
         providers.save(PROVIDER, root);
 
         new Reviews(runner, null).keep(Optional.empty(), true, actor(openSession(admit("thief", "honest"))));
@@ -881,6 +925,12 @@ class ProviderAccountsTest {
                 .hasMessageContaining("was reset");
 
         assertThat(accounts.get("ada").isAdministrator()).isFalse();
+    }
+
+    /** Within 30 days, a lock-out would lock each linked or reset account, and so hide faults in the other rules. */
+    private void lockOutVictimLate() {
+        database.execute("UPDATE directory.exposure SET since = since - interval '31 days' WHERE server = 'reset'");
+        passwords.links().lockOut("victim", false, root);
     }
 
     private Sessions.Opened linkThief(String account, Audit.Actor actor) {
