@@ -8,8 +8,8 @@ import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { claimQuestion } from './claim.js';
 
-export const ALSO_LOCKED = 'For a present or former administrator, this can also lock people who used a reset link '
-  + 'or were linked to single sign-on in the last 30 days. The audit log names them.';
+export const ALSO_LOCKED = 'For a present or former administrator, this can also lock people whose accounts were '
+  + 'reset or linked to single sign-on in the last 30 days. The audit log names them.';
 
 export const displayNameField = (value) =>
   field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });
@@ -20,7 +20,8 @@ export const administratorOption = (attributes) =>
 
 const newAccountsOption = (label) => option(label, { type: 'checkbox', name: 'newAccounts' },
   'Locks the accounts and suspends the group memberships that came through this administrator in the last 30 days, '
-  + 'except yours. Real colleagues then need a new link, and you must restore their memberships.');
+  + 'except yours. Accounts that were enabled are disabled again. Real colleagues then need a new link, and you must '
+  + 'restore their memberships.');
 
 const lockAccount = (name, includesNew) =>
   api.post(`accounts/${encodeURIComponent(name)}/password-link?lockOut=true&lockNewAccounts=${Boolean(includesNew)}`);

@@ -34,7 +34,8 @@ public record AccountUpdate(Optional<String> displayName, Optional<Boolean> isAd
                     actor);
         }
         if (account.isDisabled() && !isDisabled) {  // disabling keeps the origins, or it would hide a takeover
-            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+            TakeoverRecords.addEnabled(connection, account.id(),
+                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor));
         }
         String displayName = Account.label(this.displayName.orElse(account.displayName()));
         if (isAdministrator != account.isAdministrator() || isDisabled != account.isDisabled()

@@ -10,6 +10,10 @@ import apidrive.directory.origin.Sponsor;
 
 /** Records the acts of administrators that {@link Takeovers} reverses. The calling method owns the transaction. */
 public final class TakeoverRecords {
+    /** The values of {@code exposure.server} in these records. */
+    static final String RESET = "reset";
+    static final String ENABLED = "enabled";
+
     /**
      * Only a link that another administrator or an operator has received ends the suspicion. An intruder in the
      * account can get a mailed link or one for itself, which have no origin, or have its link kept in a review.
@@ -42,8 +46,11 @@ public final class TakeoverRecords {
 
     private static final String RECORD_ACT = """
             INSERT INTO directory.exposure (account, sponsor, server)
-            SELECT DISTINCT ?::uuid, ? || unnest(sponsors || name), ?
-              FROM directory.account WHERE account = ?::uuid
+            SELECT DISTINCT ?::uuid, ? || unnest(names), ? FROM (
+                   SELECT account, sponsors || name FROM directory.account
+                    UNION ALL
+                   SELECT id, sponsors FROM directory.provider) AS actor (id, names)
+             WHERE id = ?::uuid
                 ON CONFLICT (account, sponsor, server) DO UPDATE SET since = now()""";
 
     private TakeoverRecords() {
@@ -62,6 +69,11 @@ public final class TakeoverRecords {
      */
     public static void addChangedSignIn(Connection connection, UUID account, Optional<UUID> sponsor)
             throws SQLException {
-        Sql.run(connection, RECORD_ACT, account, Sponsor.RESET_PREFIX, "reset", sponsor.orElse(null));
+        Sql.run(connection, RECORD_ACT, account, Sponsor.RESET_PREFIX, RESET, sponsor.orElse(null));
+    }
+
+    /** Records that an account was enabled again. {@code actor} is the id of an account or of an identity provider. */
+    public static void addEnabled(Connection connection, UUID account, Optional<UUID> actor) throws SQLException {
+        Sql.run(connection, RECORD_ACT, account, Sponsor.RESET_PREFIX, ENABLED, actor.orElse(null));
     }
 }

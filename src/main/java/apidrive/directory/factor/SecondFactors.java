@@ -20,6 +20,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.account.TakeoverRecords;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
@@ -126,7 +127,8 @@ public final class SecondFactors {
             if (!delete(connection, account.id())) {
                 throw NOT_FOUND.because(account.name() + " has no second factor");
             }
-            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), administrator);
+            TakeoverRecords.addChangedSignIn(connection, account.id(),
+                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), administrator));
             Audit.recordSuccess(connection, administrator, REMOVE, account.name());
             Sessions.signOutAll(connection, account.id(), Optional.empty());
         });

@@ -14,7 +14,7 @@ import apidrive.directory.account.Account;
  * @param account empty if it has been deleted
  */
 public record Sponsor(String name, Optional<UUID> account) {
-    /** Precedes the name in the exposure of an account that was reset, so that the rules for providers skip it. */
+    /** Precedes the name in the exposure that records a takeover, so that the rules for providers skip it. */
     public static final String RESET_PREFIX = "reset by ";
 
     private static final String IS_REMEMBERED = """

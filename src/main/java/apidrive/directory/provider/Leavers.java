@@ -10,6 +10,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.PriorityTransaction;
+import apidrive.directory.account.TakeoverRecords;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
@@ -54,6 +55,7 @@ public record Leavers(Database database, Provider provider) {
             if (findLeft(connection, subject).equals(Optional.of(name))) {
                 Accounts.setDisabled(connection, name, false, ACTOR);
                 Origins.inherit(connection, account, row.id());
+                TakeoverRecords.addEnabled(connection, account.id(), Optional.of(row.id()));
             }
         }));
     }

@@ -156,7 +156,7 @@ class TakeoverTest {
     @Test
     void deleting_the_robbed_account_hides_no_new_member() {
         TestClient accomplice = invite(operator, "max");
-        String token = appoint(operator, "mia").ok("POST", "/api/admin/tokens", "Name", "script", "Role", "admin")
+        String token = appoint(operator, "mia").ok("POST", "/api/admin/tokens", "Name", "script")
                 .text("Token").orElseThrow();
         createGroup(operator.signedOut().bearer(token), "marketing", "max:editor");
         accomplice.write(FILES + "marketing/file", "secret");
@@ -165,6 +165,33 @@ class TakeoverTest {
         operator.ok("POST", ACCOUNTS + "mia/password-link?lockNewAccounts=true");
 
         accomplice.get(FILES + "marketing/file").is(404);
+    }
+
+    @Test
+    void on_request_disables_an_account_that_was_enabled_again() {
+        TestClient robbed = appoint(operator, "nina");
+        TestClient leaver = operator.signedOut().bearer(credential(invite(operator, "ned"), "token"));
+        backdate("ned", "1 year");
+        operator.ok("PUT", ACCOUNTS + "ned", "IsDisabled", true);
+        robbed.ok("PUT", ACCOUNTS + "ned", "IsDisabled", false);
+        lockOut(operator, "nina");
+        leaver.get(OWN).is(200);
+
+        reset(operator, "nina").ok("POST", ACCOUNTS + "nina/password-link?lockNewAccounts=true");
+
+        leaver.get(OWN).is(401);
+        assertThat(node.directory().texts("SELECT name FROM directory.account WHERE is_disabled"))
+                .containsExactly("ned");
+    }
+
+    @Test
+    void ends_the_access_to_an_account_whose_second_factor_was_removed() {
+        TestFactor.setUp(node, invite(operator, "olga"));
+        appoint(operator, "otto").ok("DELETE", "/api/admin/second-factor/olga");
+
+        lockOut(operator, "otto");
+
+        operator.signedOut().json("POST", "/api/drive/jwt", "Name", "olga", "Password", PASSWORD).is(401);
     }
 
     @Test

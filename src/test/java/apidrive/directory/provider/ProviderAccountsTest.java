@@ -862,6 +862,20 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void on_request_a_lock_out_disables_a_leaver_that_a_changed_provider_has_enabled() {
+        String token = token(signIn(PROVIDER, "wanda"));
+        Leavers leavers = new Leavers(runner, PROVIDER);
+        leavers.disable("wanda");
+        providers.save(PROVIDER, localAdministrator("victim", OPERATOR));
+        leavers.enable("wanda");
+
+        passwords.links().lockOut("victim", true, root);
+
+        assertThat(works(token)).isFalse();
+        assertThat(leavers.disabledAccounts()).containsExactly("wanda");
+    }
+
+    @Test
     void a_reset_ends_the_own_password_link_of_an_administrator_who_was_linked_and_demoted() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         localAdministrator("boss", OPERATOR);
