@@ -2,6 +2,7 @@ package apidrive.object.owner;
 
 import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+import static java.util.stream.Collectors.toSet;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Released bytes take room on disk until PostgreSQL vacuums them. So a payer's uploads also wait while its releases
  * of the last minutes exceed its quota by more than a tenth of the free space, or while its history is that far
- * over its budget.
+ * over its budget. All accounts and spaces share three such tenths. So do all addresses, and beyond that all
+ * strangers wait, because a client can send each upload from a new address.
  */
 public final class DeletedDataJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedDataJob.class);
@@ -57,6 +59,7 @@ public final class DeletedDataJob implements Job {
     private static final int SHORTAGE_DIVISOR = 4;
     private static final int ALWAYS_KEPT_DIVISOR = 100;
     private static final long MIN_UNVACUUMED = 64 << 20;  // bytes that a payer may have also on a full drive
+    private static final int SHARED_TOLERANCES = 3;
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int PAUSE_FACTOR = 10;  // the job usually takes at most a tenth of the time
@@ -71,7 +74,7 @@ public final class DeletedDataJob implements Job {
     private static final String PAYERS = """
             WITH sums AS (
                 SELECT payer, sum(size) AS bytes, sum(pins) AS pins,
-                       min(due_at) < ? AS lags, sum(unvacuumed) - ? AS unvacuumed
+                       min(due_at) < ? AS lags, sum(unvacuumed) AS unvacuumed
                   FROM (SELECT payer, size + %4$d AS size, 1 AS pins, due_at, 0 AS unvacuumed
                           FROM directory.pending_release
                          UNION ALL
@@ -79,7 +82,7 @@ public final class DeletedDataJob implements Job {
                           FROM directory.release_count) AS deleted
                  GROUP BY payer)
             SELECT payer, bytes, greatest(0, bytes - kept) AS excess, has_too_many, NOT %2$s, lags,
-                   unvacuumed > COALESCE(quota, 0)
+                   greatest(0, unvacuumed - COALESCE(quota, 0))
               FROM sums LEFT JOIN directory.space
                 ON name = CASE WHEN payer LIKE 'space %%' THEN substr(payer, 7) END
                 OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END,
@@ -88,7 +91,7 @@ public final class DeletedDataJob implements Job {
                    LATERAL (SELECT least(COALESCE(quota, 0), ?)) AS allowed (kept)
              WHERE (payer LIKE 'address %%' OR quota IS NOT NULL)
                AND (bytes > kept OR unvacuumed > COALESCE(quota, 0) OR has_too_many)
-             ORDER BY has_too_many DESC, excess DESC LIMIT %3$d"""
+             ORDER BY has_too_many DESC, excess DESC, unvacuumed DESC LIMIT %3$d"""
             .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
     /** Not the budget of the history, but an upper bound of it. */
     private static final String WITH_TOO_MUCH_HISTORY =
@@ -98,8 +101,9 @@ public final class DeletedDataJob implements Job {
     private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
             + "deletions pause for a backup or after a restore; try again later";
 
+    /** {@code unvacuumed} is the bytes by which the releases of the last minutes exceed the quota. */
     private record Payer(Owner owner, long bytes, long excess, boolean hasTooManyPins, boolean isPaused,
-            boolean lags, boolean awaitsVacuum) {
+            boolean lags, long unvacuumed) {
     }
 
     private final Database directory;
@@ -108,7 +112,7 @@ public final class DeletedDataJob implements Job {
     private final Supplier<Capacity> capacity;
     private final Supplier<Optional<Capacity>> certainCapacity;
     private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
-    private volatile Set<String> waiting = Set.of();  // ids of payers
+    private volatile Set<String> waiting = Set.of();  // ids of payers, or Owner.STRANGERS for all addresses
     private volatile DirectoryRoom diskRoom = DirectoryRoom.UNKNOWN;
 
     /** {@code certainCapacity} is empty while a node is away, which must not end a restore window within a quota. */
@@ -153,7 +157,7 @@ public final class DeletedDataJob implements Job {
      */
     void requireAllowed(Owner payer) {
         diskRoom.requireNotExhausted();
-        if (waiting.contains(payer.id())) {
+        if (mustWait(payer)) {
             Optional<QueueState> request = Client.current().map(Client::queueState);
             request.ifPresent(state -> state.setAwaitsTransfer(true));
             try {
@@ -168,21 +172,26 @@ public final class DeletedDataJob implements Job {
         }
     }
 
+    private boolean mustWait(Owner payer) {
+        return waiting.contains(payer.id())
+                || payer.isStranger() && waiting.contains(Owner.STRANGERS) && !share.isExempt(payer);
+    }
+
     private void awaitRelease(Owner payer) {
-        for (long waits = 0; waiting.contains(payer.id()); waits++) {
+        for (long waits = 0; mustWait(payer); waits++) {
             Client.requireNotCancelled();
             Client.current().ifPresent(Client::endTurn);
             if (waits == MAX_WAIT.dividedBy(INTERVAL) || !Threads.sleep(INTERVAL)) {
-                throw BUSY.because("the space of your deleted data and failed uploads is still being freed", MAX_WAIT);
+                throw BUSY.because("the space of deleted data and failed uploads is still being freed", MAX_WAIT);
             }
         }
     }
 
-    /** Returns the payers that have a limit, and exceed it in any way; the largest excess first. */
+    /** Returns the payers with a limit that have left more behind than their quota; the largest excess first. */
     private List<Payer> payers(Instant now) {
         return directory.rows(PAYERS, row -> new Payer(Owner.of(row.getString(1)), row.getLong(2), row.getLong(3),
-                row.getBoolean(4), row.getBoolean(5), row.getBoolean(6), row.getBoolean(7)),
-                now.minus(MAX_LAG), tolerance(), maxKeptBytes()).stream()
+                row.getBoolean(4), row.getBoolean(5), row.getBoolean(6), row.getLong(7)),
+                now.minus(MAX_LAG), maxKeptBytes()).stream()
                 .filter(payer -> !payer.owner().isStranger() || !share.isExempt(payer.owner()))
                 .sorted(Comparator.comparingLong(Payer::excess).reversed()).toList();
     }
@@ -198,20 +207,32 @@ public final class DeletedDataJob implements Job {
         return Math.max(MIN_UNVACUUMED, capacity.get().free() / FREE_DIVISOR);
     }
 
+    /** Returns ids for {@link #waiting}. In a sum, a payer counts with one tolerance at most: it can overshoot far. */
+    private Set<String> aheadOfVacuum(List<Payer> payers) {
+        long tolerance = tolerance();
+        long ofStrangers = payers.stream().filter(payer -> payer.owner().isStranger())
+                .mapToLong(payer -> Math.min(payer.excess() + payer.unvacuumed(), tolerance)).sum();
+        long ofOthers = payers.stream().filter(payer -> !payer.owner().isStranger())
+                .mapToLong(payer -> Math.min(payer.unvacuumed(), tolerance)).sum();
+        long toleranceOfOthers = ofOthers > SHARED_TOLERANCES * tolerance ? 0 : tolerance;
+        Set<String> ids = payers.stream()
+                .filter(payer -> payer.unvacuumed() > (payer.owner().isStranger() ? tolerance : toleranceOfOthers))
+                .map(payer -> payer.owner().id()).collect(toSet());
+        return ofStrangers > SHARED_TOLERANCES * tolerance ? Sets.union(ids, Set.of(Owner.STRANGERS)) : ids;
+    }
+
     private void limit(List<Payer> payers, Instant now) {
         Map<String, String> found = new HashMap<>();
         Map<String, Long> bytesToKeep = new LinkedHashMap<>();
         Set<String> lagging = new HashSet<>(
                 directory.rows(WITH_TOO_MUCH_HISTORY, row -> Owner.ofSpace(row.getString(1)).id(), tolerance()));
+        lagging.addAll(aheadOfVacuum(payers));
         long over = payers.stream().mapToLong(Payer::excess).sum() - capacity.get().free() / FREE_DIVISOR;
         for (Payer payer : payers) {
             long cut = Math.min(over, payer.excess());
             over -= payer.excess();
             if (payer.hasTooManyPins()) {
                 found.put(payer.owner().id(), TOO_MANY);
-            }
-            if (payer.awaitsVacuum()) {
-                lagging.add(payer.owner().id());
             }
             if (cut > 0 && payer.isPaused()) {
                 found.put(payer.owner().id(), PAUSED);

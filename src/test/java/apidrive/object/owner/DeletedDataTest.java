@@ -44,6 +44,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients with a limit that store and delete, or never finish. The drive has 52 MB. */
 class DeletedDataTest {
@@ -253,11 +255,47 @@ class DeletedDataTest {
         job.step(Instant.now());
 
         job.requireAllowed(Owner.of("address 192.0.2.13/32"));
-        assertWaits(job, Owner.of(payer));
+        assertThat(waits(job, Owner.of(payer))).isTrue();
 
         directory.update("UPDATE directory.release_count SET at = at - interval '1 hour'");
         job.step(Instant.now());
         job.requireAllowed(Owner.of(payer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1e12, false", "4, 1e12, true", "100, 1e6, false", "1000, 1e6, true"})
+    void a_new_address_waits_if_several_others_have_released_much(int addresses, double bytes, boolean waits) {
+        DeletedDataJob job = jobAfter("""
+                INSERT INTO directory.release_count (payer, day, pins, bytes, at)
+                SELECT 'address 2001:db8:' || n || '::/64', current_date, 1, %s, now()
+                  FROM generate_series(1, %s) AS n""".formatted(bytes, addresses));
+
+        assertThat(waits(job, Owner.of("address 192.0.2.99/32"))).isEqualTo(waits);
+        assertThat(waits(job, Owner.ofSpace("bystander"))).isFalse();
+    }
+
+    @Test
+    void a_new_address_waits_if_the_failed_uploads_of_many_others_are_not_released_yet() {
+        DeletedDataJob job = jobAfter("""
+                INSERT INTO directory.pending_release (due_at, pin, payer, size)
+                SELECT now() + '2 days', gen_random_uuid(), 'address 2001:db8:' || n || '::/64', 3e7
+                  FROM generate_series(1, 10) AS n""");
+
+        assertThat(waits(job, Owner.of("address 192.0.2.99/32"))).isTrue();
+    }
+
+    @Test
+    void many_spaces_do_not_each_get_the_whole_tolerance_for_released_bytes() {
+        DeletedDataJob job = jobAfter("""
+                INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
+                SELECT gen_random_uuid(), 'busy-' || n, 'Busy', false, false FROM generate_series(1, 5) AS n;
+                INSERT INTO directory.space (name, account, quota, used, stored, parts)
+                SELECT name, account, 1e6, 0, 0, 0 FROM directory.account;
+                INSERT INTO directory.release_count (payer, day, pins, bytes, at)
+                SELECT 'space busy-' || n, current_date, 1, 6e7, now() FROM generate_series(1, 5) AS n""");
+
+        assertThat(waits(job, Owner.ofSpace("busy-1"))).isTrue();
+        assertThat(waits(job, Owner.of("address 192.0.2.99/32"))).isFalse();
     }
 
     @Test
@@ -274,7 +312,7 @@ class DeletedDataTest {
         job.step(Instant.now());
         node.directory().execute("DROP FUNCTION directory.time_out CASCADE");
 
-        assertWaits(job, Owner.of("address 192.0.2.45/32"));
+        assertThat(waits(job, Owner.of("address 192.0.2.45/32"))).isTrue();
     }
 
     @Test
@@ -287,7 +325,7 @@ class DeletedDataTest {
         job.step(Instant.now());
         node.directory().execute(set.formatted("0"));
 
-        assertWaits(job, Owner.ofSpace("hoarder"));
+        assertThat(waits(job, Owner.ofSpace("hoarder"))).isTrue();
     }
 
     @Test
@@ -428,11 +466,21 @@ class DeletedDataTest {
                 () -> Optional.of(capacity));
     }
 
-    private static void assertWaits(DeletedDataJob job, Owner payer) {
+    /** Returns a job that has seen these rows. They get their own database, or they would delay the other tests. */
+    private static DeletedDataJob jobAfter(String statement) {
+        try (TestDatabase database = TestDatabase.migrated()) {
+            database.execute(statement);
+            DeletedDataJob job = jobOfFullDrive(new Database(database.runner()));
+            job.step(Instant.now());
+            return job;
+        }
+    }
+
+    private static boolean waits(DeletedDataJob job, Owner payer) {
         Thread.currentThread().interrupt();  // ends the wait at once
         Throwable refusal = catchThrowable(() -> job.requireAllowed(payer));
         Thread.interrupted();
-        assertThat(refusal).matches(BUSY::matches);
+        return BUSY.matches(refusal);
     }
 
     private static void storeAndDelete(TestClient client, String path, int size) {
