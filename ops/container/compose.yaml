@@ -27,6 +27,7 @@ services:
     mem_limit: 3g
     stop_grace_period: 45s
     restart: unless-stopped
+    logging: {driver: json-file, options: {max-size: 100m}}   # by default, Docker keeps the whole log
 
 volumes:
   node:

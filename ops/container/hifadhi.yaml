@@ -7,6 +7,7 @@ x-instance: &instance
   sysctls: ["net.ipv4.ip_unprivileged_port_start=80"]   # Podman needs this for port 80; Docker does not
   stop_grace_period: 45s
   restart: unless-stopped
+  logging: {driver: json-file, options: {max-size: 100m}}   # by default, Docker keeps the whole log
 
 services:
   kalahari:

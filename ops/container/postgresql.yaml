@@ -24,6 +24,7 @@ services:
       retries: 24
     stop_grace_period: 60s
     restart: unless-stopped
+    logging: {driver: json-file, options: {max-size: 100m}}   # by default, Docker keeps the whole log
 
   node:
     image: apidrive
@@ -51,6 +52,7 @@ services:
     pids_limit: 1024
     stop_grace_period: 45s
     restart: unless-stopped
+    logging: {driver: json-file, options: {max-size: 100m}}   # by default, Docker keeps the whole log
 
 volumes:
   database:

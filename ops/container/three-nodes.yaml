@@ -24,6 +24,7 @@ x-node: &node
   mem_limit: 2g
   stop_grace_period: 45s
   restart: unless-stopped
+  logging: {driver: json-file, options: {max-size: 100m}}   # by default, Docker keeps the whole log
 
 # No node waits for the health of another: after a restart, none is healthy alone.
 services:
