@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -31,6 +32,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.SqlFailure;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.google.common.collect.Sets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +63,8 @@ public final class DeletedDataJob implements Job {
     private static final int ALWAYS_KEPT_DIVISOR = 100;
     private static final long MIN_UNVACUUMED = 64 << 20;  // bytes that a payer may have also on a full drive
     private static final int SHARED_TOLERANCES = 3;
+    private static final long MIN_STRANGERS_BYTES = 16 << 20;  // for each space, in each VACUUM_TIME
+    private static final Duration VACUUM_TIME = Duration.ofMinutes(2);
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int PAUSE_FACTOR = 10;  // the job usually takes at most a tenth of the time
@@ -111,6 +116,9 @@ public final class DeletedDataJob implements Job {
     private final StrangersShare share;
     private final Supplier<Capacity> capacity;
     private final Supplier<Optional<Capacity>> certainCapacity;
+    private final LoadingCache<Optional<Owner>, AtomicLong> bytesOfStrangers = Caffeine.newBuilder()
+            .maximumSize(MAX_PAYERS).expireAfterWrite(VACUUM_TIME).executor(Runnable::run)
+            .build(any -> new AtomicLong());
     private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
     private volatile Set<String> waiting = Set.of();  // ids of payers, or Owner.STRANGERS for all addresses
     private volatile DirectoryRoom diskRoom = DirectoryRoom.UNKNOWN;
@@ -157,7 +165,7 @@ public final class DeletedDataJob implements Job {
      */
     void requireAllowed(Owner payer) {
         diskRoom.requireNotExhausted();
-        if (mustWait(payer)) {
+        if (waiting.contains(payer.id())) {
             Optional<QueueState> request = Client.current().map(Client::queueState);
             request.ifPresent(state -> state.setAwaitsTransfer(true));
             try {
@@ -172,13 +180,23 @@ public final class DeletedDataJob implements Job {
         }
     }
 
-    private boolean mustWait(Owner payer) {
-        return waiting.contains(payer.id())
-                || payer.isStranger() && waiting.contains(Owner.STRANGERS) && !share.isExempt(payer);
+    /**
+     * Like {@link #requireAllowed}, for further bytes of a running upload. While all addresses together exceed their
+     * limit, strangers wait after a few megabytes in each space. So small uploads through other links go on.
+     *
+     * @param space empty for data outside spaces, and for uploads to public ones
+     */
+    void admit(Owner client, Optional<Owner> space, long bytes) {
+        requireAllowed(client);
+        space.ifPresent(this::requireAllowed);
+        if (client.isStranger() && waiting.contains(Owner.STRANGERS) && !share.isExempt(client)
+                && bytesOfStrangers.get(space).addAndGet(bytes) > MIN_STRANGERS_BYTES) {
+            requireAllowed(Owner.of(Owner.STRANGERS));
+        }
     }
 
     private void awaitRelease(Owner payer) {
-        for (long waits = 0; mustWait(payer); waits++) {
+        for (long waits = 0; waiting.contains(payer.id()); waits++) {
             Client.requireNotCancelled();
             Client.current().ifPresent(Client::endTurn);
             if (waits == MAX_WAIT.dividedBy(INTERVAL) || !Threads.sleep(INTERVAL)) {

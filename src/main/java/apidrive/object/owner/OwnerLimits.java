@@ -110,8 +110,7 @@ public final class OwnerLimits {
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
-                deleted.requireAllowed(client);
-                deleted.requireAllowed(space);
+                deleted.admit(client, Optional.of(space), bytes);
                 overQuota.admit(space, client, bytes);
                 if (hasQuota) {
                     begin(both, bytes, metered -> runningRefusal(metered.apply(both.id()) + bytes, limit.get()),
@@ -153,7 +152,7 @@ public final class OwnerLimits {
         return new Reservation(Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
-                deleted.requireAllowed(owner);  // again: a client can have many uploads admitted before it sends
+                deleted.admit(owner, Optional.empty(), bytes);  // a client can have many uploads admitted in advance
                 overQuota.admit(owner, owner, bytes);
                 begin(owner, bytes, metered -> refusal(owner, bytes, metered), this::refresh);
                 overQuota.addRunning(owner, bytes);

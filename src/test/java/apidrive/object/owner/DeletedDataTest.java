@@ -270,8 +270,10 @@ class DeletedDataTest {
                 SELECT 'address 2001:db8:' || n || '::/64', current_date, 1, %s, now()
                   FROM generate_series(1, %s) AS n""".formatted(bytes, addresses));
 
-        assertThat(waits(job, Owner.of("address 192.0.2.99/32"))).isEqualTo(waits);
-        assertThat(waits(job, Owner.ofSpace("bystander"))).isFalse();
+        assertThat(newAddressWaits(job, "inbox", 20 * MIB)).isEqualTo(waits);
+        assertThat(newAddressWaits(job, "inbox", 1)).isEqualTo(waits);
+        assertThat(newAddressWaits(job, "bystander", MIB)).isFalse();
+        assertThat(waits(job, Owner.ofSpace("inbox"))).isFalse();
     }
 
     @Test
@@ -281,7 +283,7 @@ class DeletedDataTest {
                 SELECT now() + '2 days', gen_random_uuid(), 'address 2001:db8:' || n || '::/64', 3e7
                   FROM generate_series(1, 10) AS n""");
 
-        assertThat(waits(job, Owner.of("address 192.0.2.99/32"))).isTrue();
+        assertThat(newAddressWaits(job, "inbox", 20 * MIB)).isTrue();
     }
 
     @Test
@@ -295,7 +297,7 @@ class DeletedDataTest {
                 SELECT 'space busy-' || n, current_date, 1, 6e7, now() FROM generate_series(1, 5) AS n""");
 
         assertThat(waits(job, Owner.ofSpace("busy-1"))).isTrue();
-        assertThat(waits(job, Owner.of("address 192.0.2.99/32"))).isFalse();
+        assertThat(newAddressWaits(job, "inbox", 20 * MIB)).isFalse();
     }
 
     @Test
@@ -476,9 +478,17 @@ class DeletedDataTest {
         }
     }
 
+    private static boolean newAddressWaits(DeletedDataJob job, String space, long bytes) {
+        return waits(() -> job.admit(Owner.of("address 192.0.2.99/32"), Optional.of(Owner.ofSpace(space)), bytes));
+    }
+
     private static boolean waits(DeletedDataJob job, Owner payer) {
+        return waits(() -> job.requireAllowed(payer));
+    }
+
+    private static boolean waits(Runnable upload) {
         Thread.currentThread().interrupt();  // ends the wait at once
-        Throwable refusal = catchThrowable(() -> job.requireAllowed(payer));
+        Throwable refusal = catchThrowable(upload::run);
         Thread.interrupted();
         return BUSY.matches(refusal);
     }
