@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.batch.Client;
+import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -79,20 +80,20 @@ public final class Transactions {
     }
 
     <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
-        admit(caller);
+        admit(writer(caller, path));
         return changeAlone(action, path, caller, List.of(), work);
     }
 
     <T> T changeFiles(Action action, List<FilePath> paths, Caller caller, Change.Work<T> work) {
-        admit(caller);
         FilePath first = paths.get(0);
+        admit(writer(caller, first));
         List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
         if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
             diskLimit.require(action, caller);
             SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
             shared.run(first.space(), queued);
             if (queued.outcome().isPresent()) {
-                writeBudget.add(caller.owner().id(), queued.writtenBytes());
+                writeBudget.add(writer(caller, first), queued.writtenBytes());
                 return queued.outcome().get().get();
             }
         }
@@ -100,22 +101,26 @@ public final class Transactions {
     }
 
     void admitWrite(Caller caller, long bytes) {
-        writeBudget.await(caller.owner().id());
+        writeBudget.await(RowWriter.of(caller.owner()));
         diskLimit.add(caller, bytes);
-        writeBudget.add(caller.owner().id(), bytes);
+        writeBudget.add(RowWriter.of(caller.owner()), bytes);
     }
 
-    private void admit(Caller caller) {
+    private void admit(RowWriter writer) {
         Client.requireNotCancelled();
         beforeChange.run();
-        writeBudget.await(caller.owner().id());
+        writeBudget.await(writer);
+    }
+
+    private static RowWriter writer(Caller caller, FilePath path) {
+        return RowWriter.inSpace(caller.owner(), path.space());
     }
 
     /** A change that loses the race for a name again and again makes its last attempt with the exclusive lock. */
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         AtomicInteger attempts = new AtomicInteger();
         return inTransaction((connection, charges) -> {
-            writeBudget.requireShortWait(caller.owner().id());
+            writeBudget.requireShortWait(writer(caller, path));
             diskLimit.require(action, caller);
             boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
@@ -146,41 +151,42 @@ public final class Transactions {
             }));
         } finally {
             if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
-                writeBudget.addLockTime(change.caller().owner().id(), Duration.between(change.now(), clock.instant()));
+                writeBudget.addLockTime(writer(change.caller(), path),
+                        Duration.between(change.now(), clock.instant()));
             }
         }
     }
 
     /** Runs the work of one transaction, and counts its rows against the write budget, also if it fails. */
     private <T> T countingWrites(List<Change> changes, FilePath path, Database.Work<T> work) throws SQLException {
-        String owner = changes.get(0).caller().owner().id();
+        RowWriter writer = writer(changes.get(0).caller(), path);
         try {
             return work.on(changes.get(0).connection());
         } catch (SQLException | RuntimeException e) {
             boolean isTimeout = e instanceof SQLException sql && QUERY_CANCELED.equals(sql.getSQLState());
             if (isTimeout && path.isFolder()) {  // a file times out only under load
-                writeBudget.addTimeout(owner);
+                writeBudget.addTimeout(writer);
             }
             changes.forEach(change -> change.rows().chargeDiskForFailure(change.caller()));
             throw e;
         } finally {
-            writeBudget.add(owner, changes.stream().mapToLong(change -> change.rows().writtenBytes()).sum());
+            writeBudget.add(writer, changes.stream().mapToLong(change -> change.rows().writtenBytes()).sum());
         }
     }
 
     /** Runs checks that follow the work, and counts a refusal against the write budget. */
-    private void countingRefusal(Change change, Database.Step checks) throws SQLException {
+    private void countingRefusal(Change change, FilePath path, Database.Step checks) throws SQLException {
         try {
             checks.on(change.connection());
         } catch (ProblemException e) {
-            writeBudget.addRefusal(change.caller().owner().id(), change.rows().bytes());
+            writeBudget.addRefusal(writer(change.caller(), path), change.rows().bytes());
             change.rows().chargeDiskForFailure(change.caller());
             throw e;
         }
     }
 
     private void check(RowLimit.Charges charges, Change change, FilePath path, Action action) throws SQLException {
-        countingRefusal(change, connection -> {
+        countingRefusal(change, path, connection -> {
             change.require(action);
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
@@ -190,14 +196,14 @@ public final class Transactions {
     }
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
-        admit(caller);
+        admit(writer(caller, from));
         database.inTransactionByIndex(connection -> {
             requireAccess(connection, from, to, caller);
             return null;
         });
         ownerCheck.beforeTransferTo(to.space(), caller.owner());
         CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
-            writeBudget.requireShortWait(caller.owner().id());
+            writeBudget.requireShortWait(writer(caller, from));
             diskLimit.require(Action.MOVE, caller);
             CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
@@ -216,7 +222,7 @@ public final class Transactions {
 
     private void checkTransfer(RowLimit.Charges charges, Change source, FilePath from, Change target, FilePath to)
             throws SQLException {
-        countingRefusal(target, connection -> {
+        countingRefusal(target, from, connection -> {
             charge(charges, target, to, Action.MOVE);
             if (target.growth().stored() > 0) {
                 Quota.requireReserve(connection, to.space());

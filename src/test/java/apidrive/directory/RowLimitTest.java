@@ -164,6 +164,23 @@ class RowLimitTest {
     }
 
     @Test
+    void a_guest_gets_no_new_budget_from_each_new_address() {
+        guest(Right.values());
+        FixedClient client = new FixedClient("127.0.0.1/32", "");
+
+        List<Throwable> refusals = IntStream.rangeClosed(1, 5)
+                .mapToObj(host -> Caller.ofSubject("guest", "192.0.2." + host + "/32", "everybody"))
+                .map(guest -> catchThrowable(() -> client.serve(() ->
+                        directory.change(Action.COPY, path("bucket/"), guest, change -> {
+                            change.rows().add(10_000_000);
+                            return null;
+                        })))).toList();
+
+        assertThat(refusals).map(Problem.BUSY::matches).startsWith(false, false).contains(true);
+        client.serve(() -> put("bucket/b"));
+    }
+
+    @Test
     void public_files_get_no_tags() {
         FilePath folder = FilePath.parse("public", "a/");
         directory.createFolder(folder, ROOT);

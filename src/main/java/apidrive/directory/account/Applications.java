@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
@@ -94,8 +95,9 @@ public final class Applications {
     }
 
     private void admitWrite(Application application) {
-        writeBudget.await(application.owner());
-        writeBudget.add(application.owner(), String.join("", application.redirectUris()).length());
+        RowWriter writer = RowWriter.ofAccount(application.owner());
+        writeBudget.await(writer);
+        writeBudget.add(writer, String.join("", application.redirectUris()).length());
         database.autocommit(DirectoryRoom::read).requireNotExhausted();
     }
 

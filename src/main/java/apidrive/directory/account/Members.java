@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
@@ -202,8 +203,9 @@ public final class Members {
         } else {
             long bytes = database.autocommit(connection -> writtenBytes(connection, List.of(id)) + RowUsage.ROW_BYTES
                     * LostRights.rowsOfLostRole(connection, Accounts.get(connection, member).id(), id));
-            writeBudget.await(actor.name());
-            writeBudget.add(actor.name(), bytes);  // first, because a change that is rolled back has written too
+            RowWriter writer = RowWriter.ofAccount(actor.name());
+            writeBudget.await(writer);
+            writeBudget.add(writer, bytes);  // first, because a change that is rolled back has written too
             database.run(step);
         }
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
+import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.CancellableWork;
@@ -93,13 +94,13 @@ public final class Reviews {
      */
     public void keep(Optional<Set<Long>> numbers, boolean keepsSecrets, Audit.Actor actor) {
         UUID keeper = actor.account().orElseThrow();
-        String owner = Owner.ofAccount(keeper).id();
-        writeBudget.await(owner);
+        RowWriter writer = RowWriter.of(Owner.ofAccount(keeper));
+        writeBudget.await(writer);
         inCancellableTransaction(connection -> {
             List<Effects.Row> rows = lock(connection, numbers, actor);
             List<UUID> groups = Sql.rows(connection, GROUPS, row -> row.getObject(1, UUID.class),
                     array(connection, rows));
-            writeBudget.add(owner, rows.size() * BYTES_PER_ITEM + 2 * Members.writtenBytes(connection, groups));
+            writeBudget.add(writer, rows.size() * BYTES_PER_ITEM + 2 * Members.writtenBytes(connection, groups));
             Sql.run(connection, KEEP, keeper, array(connection, rows));
             Effects.KEEP.apply(connection, rows);
             Array ofPeople = array(connection, rows.stream().filter(row -> row.kind().controlsAccount()).toList());

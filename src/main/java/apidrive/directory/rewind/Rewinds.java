@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -154,9 +155,9 @@ public final class Rewinds {
         Instant now = directory.now();
         read(folder, moment, caller, past -> compare(past, folder, caller));  // checks the rights and the path
         stopIfBeforeReset(folder.space(), caller);
-        planBudget.await(caller.owner().id());
+        planBudget.await(RowWriter.of(caller.owner()));
         Rewind rewind = comparisons.run(() -> {
-            planBudget.requireShortWait(caller.owner().id());
+            planBudget.requireShortWait(RowWriter.of(caller.owner()));
             if (read(folder, moment, caller, past -> needsParent(compare(past, folder, caller), folder))) {
                 directory.createFolder(folder.parent(), caller);
             }
@@ -236,7 +237,7 @@ public final class Rewinds {
             return requireSame(find(connection, folder.space()), folder, past.moment());
         }
         Sql.each(connection, PLAN, row -> {
-            planBudget.add(caller.owner().id(), row.getLong(1) * STEP_BYTES);
+            planBudget.add(RowWriter.of(caller.owner()), row.getLong(1) * STEP_BYTES);
             directory.diskLimit().add(caller, row.getLong(1) * (STEP_BYTES + RowUsage.ROW_BYTES));
             if (row.getString(2) != null) {
                 throw Comparison.refusal(row.getString(2));

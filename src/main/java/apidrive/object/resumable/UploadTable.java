@@ -17,6 +17,7 @@ import java.util.UUID;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -105,7 +106,7 @@ final class UploadTable {
      * NO_FREE_SLOT if the directory's disk is full.
      */
     void create(Digest id, Row row, Database.Step check) {
-        writeBudget.await(row.owner().id());
+        writeBudget.await(RowWriter.of(row.owner()));
         try {
             database.run(connection -> {
                 requireRoom(connection);
@@ -113,7 +114,7 @@ final class UploadTable {
                 check.on(connection);
             });
         } catch (ProblemException e) {
-            writeBudget.addRefusal(row.owner().id(), row.upload().metadata().length());
+            writeBudget.addRefusal(RowWriter.of(row.owner()), row.upload().metadata().length());
             throw e;
         }
     }
@@ -170,9 +171,9 @@ final class UploadTable {
      * {@link #requireCurrent}.
      */
     void save(Claim claim, Upload upload, ObjectChunker.State state, long newBytes) {
-        String owner = claim.row().owner().id();
-        writeBudget.await(owner);
-        writeBudget.add(owner, state.tree().length + state.tail().length - newBytes);
+        RowWriter writer = RowWriter.of(claim.row().owner());
+        writeBudget.await(writer);
+        writeBudget.add(writer, state.tree().length + state.tail().length - newBytes);
         database.run(connection -> {
             requireRoom(connection);
             require(Sql.run(connection, SAVE, nullable(upload.length()), upload.received(), state.tree(), state.tail(),

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 
 class WriteBudgetTest {
+    private static final RowWriter ADA = RowWriter.ofAccount("ada");
+
     private final WriteBudget budget = new WriteBudget();
 
     @Test
@@ -34,23 +37,37 @@ class WriteBudgetTest {
     }
 
     @Test
+    void many_addresses_delay_only_the_strangers_of_the_same_space() {
+        new FixedClient("a", "").serve(() -> {
+            IntStream.range(0, 100).forEach(host -> budget.add(stranger(host, "abused"), 10_000_000));
+
+            assertThatThrownBy(() -> budget.await(stranger(200, "abused"))).isInstanceOf(ProblemException.class);
+            return assertThat(budget.requireShortWait(stranger(200, "other"))).isZero();
+        });
+    }
+
+    @Test
     void jobs_are_not_limited() {
-        budget.add("ada", 1L << 40);
+        budget.add(ADA, 1L << 40);
 
         assertThat(waitAfter(0, 0)).isZero();
     }
 
+    private static RowWriter stranger(int host, String space) {
+        return RowWriter.inSpace(Owner.ofAddress("192.0.2." + host + "/32", false), space);
+    }
+
     private Duration waitAfterRefusals(int refusals, long bytes) {
         return new FixedClient("a", "").serve(() -> {
-            IntStream.range(0, refusals).forEach(number -> budget.addRefusal("ada", bytes));
-            return budget.requireShortWait("ada");
+            IntStream.range(0, refusals).forEach(number -> budget.addRefusal(ADA, bytes));
+            return budget.requireShortWait(ADA);
         });
     }
 
     private Duration waitAfter(int writes, long bytes) {
         return new FixedClient("a", "").serve(() -> {
-            IntStream.range(0, writes).forEach(number -> budget.add("ada", bytes));
-            return budget.requireShortWait("ada");
+            IntStream.range(0, writes).forEach(number -> budget.add(ADA, bytes));
+            return budget.requireShortWait(ADA);
         });
     }
 }
