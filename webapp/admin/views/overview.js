@@ -27,6 +27,7 @@ const SOURCES = {
   jobs: { subject: 'jobs', interval: OFTEN, read: () => api.get('jobs') },
   spaces: { subject: 'files', interval: OFTEN, read: () => api.get('spaces') },
   stores: { subject: 'stores', interval: OFTEN, read: () => api.get('store-problems') },
+  setup: { subject: 'the installation', interval: SELDOM, read: async () => (await api.get('node')).Warnings },
   owners: { subject: 'lost directories', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
   mail: { subject: 'e-mail', interval: SELDOM, read: () => api.get('mail') },
   ldap: { subject: 'LDAP', interval: SELDOM, read: async () => (await api.get('ldap')).LastRun },

@@ -28,7 +28,7 @@ const list = new Intl.ListFormat('en-GB');
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
 export function problemsOf(
   { directory, here, repair, storage, stores, mail, ldap,
-    servers = [], jobs = [], spaces = [], owners = [], samples = [] },
+    servers = [], jobs = [], spaces = [], owners = [], samples = [], setup = [] },
   failures, tools,
 ) {
   const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
@@ -54,6 +54,7 @@ export function problemsOf(
     here?.Mismatch && incompatible(here),
     here && here.State !== 'active' && notActive(here, tools),
     storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
+    ...setup.map(setupMistake),
     mail?.Server && isFailing(mail) && mailFailed(mail.Failure),
     ldap?.Problem && ldapFailed(ldap.Problem),
     owners.length > 0 && keptForOthers(owners),
@@ -167,6 +168,11 @@ const unsafeDatabase = (settings) => ({
   key: 'database', state: 'unsafe database', title: 'A power cut can lose files on this server',
   text: `Turn on ${list.format(settings)} in the settings of its PostgreSQL.`,
   actions: [['Show database', '#diagnostics/database']],
+});
+
+const setupMistake = ({ Kind, State, Title, Text }) => ({
+  key: `setup ${Kind}`, state: State, title: Title, text: Text,
+  actions: [['What to do', '../docs/install.html#warnings-about-the-installation']],
 });
 
 const requestsFailed = () => ({

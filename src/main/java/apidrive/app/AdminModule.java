@@ -165,7 +165,7 @@ final class AdminModule implements AutoCloseable {
     private List<Object> nodeResources(ClientTraffic traffic, InlineUsageJob inline) {
         ChunkTable table = new ChunkTable(database);
         return List.of(
-                new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
+                new NodeAdminResource(identity, startedAt, config, storage.local().service(), table,
                         storage.network().membership()),
                 new StorageResource(inline, database, storage.objects().pins(), connection, disk),
                 new HistoryResource(history),

@@ -19,16 +19,6 @@ record DirectoryReport(Status status, FaultTolerance tolerance, boolean makesDum
     private static final Duration DUMP_OVERDUE = Duration.ofHours(2);
     private static final int DUMP_COPIES = 2;  // so that one outlives the server that has the directory
 
-    /**
-     * A reason not to call the drive healthy.
-     *
-     * @param kind  a fixed name for programs
-     * @param state a few words for the first line of the admin page
-     * @param text  the consequence, and what to do
-     */
-    record Warning(String kind, String state, String title, String text) {
-    }
-
     /** A few words for the first line of the admin page. */
     String copies() {
         int copies = status.copies().total();

@@ -94,8 +94,6 @@ public final class DirectoryResource {
                 .with("Synchronous", status.copies().isSynchronous()).with("Alone", report.isAlone())
                 .with("UndumpedSeconds", status.undumpedFor().toSeconds())
                 .with("Headline", report.copies())
-                .with("Warnings", report.warnings().stream().map(warning -> new Document()
-                        .with("Kind", warning.kind()).with("State", warning.state()).with("Title", warning.title())
-                        .with("Text", warning.text())).toList());
+                .with("Warnings", report.warnings().stream().map(Warning::toDocument).toList());
     }
 }

@@ -97,8 +97,7 @@ class DirectoryReportTest {
     }
 
     private static List<String> warnings(Status status, List<String> hosts) {
-        return report(status, hosts, 3, true).warnings().stream()
-                .map(DirectoryReport.Warning::kind).toList();
+        return report(status, hosts, 3, true).warnings().stream().map(Warning::kind).toList();
     }
 
     private static DirectoryReport report(Status status, List<String> hosts, int servers, boolean makesDumps) {

@@ -3,6 +3,7 @@ package apidrive.api.admin;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.linkToken;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +47,18 @@ class OverviewPageIT {
         }
         if (node != null) {
             node.close();
+        }
+    }
+
+    @Test
+    void warns_of_local_links_when_opened_by_another_name() {
+        String link = node.uri("/admin/#" + linkToken(node)).toString();
+        try {
+            browser.driver.get(link.replaceFirst("//[^:]+", "//drive-test"));
+            browser.awaitView("overview");
+            browser.awaitText("Set APIDRIVE_URL");
+        } finally {
+            browser.signIn(node);
         }
     }
 

@@ -4,21 +4,27 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
+import apidrive.api.admin.SetupReport;
 import apidrive.api.node.NodeResource;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.ServerState;
+import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Setting;
 import apidrive.common.config.SettingGroup;
 import apidrive.common.config.Settings;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.http.connection.TomcatSettings;
 import apidrive.parser.picture.Converter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 
 /** Describes this node: its identity, its slots and their expiry, and its settings with their origins. */
 @Path("/api/admin")
@@ -26,29 +32,32 @@ import jakarta.ws.rs.Produces;
 public final class NodeAdminResource {
     private final NodeResource.Identity identity;
     private final Instant startedAt;
-    private final Settings settings;
+    private final NodeConfig config;
     private final ChunkService chunks;
     private final ChunkTable table;
     private final Membership membership;
 
-    public NodeAdminResource(NodeResource.Identity identity, Instant startedAt, Settings settings, ChunkService chunks,
+    public NodeAdminResource(NodeResource.Identity identity, Instant startedAt, NodeConfig config, ChunkService chunks,
             ChunkTable table, Membership membership) {
         this.identity = identity;
         this.startedAt = startedAt;
-        this.settings = settings;
+        this.config = config;
         this.chunks = chunks;
         this.table = table;
         this.membership = membership;
     }
 
+    /** The warnings concern the address and the connector through which this request came. */
     @GET
     @Path("node")
-    public Document node() {
+    public Document node(@Context HttpServletRequest request, @Context HttpServletResponse response) {
+        SetupReport setup = new SetupReport(config, request.getServerName(), request.getContextPath(),
+                TomcatSettings.of(response));
         return new Document().with("Id", identity.id().toString()).with("Url", identity.url().toString())
                 .with("Zone", identity.zone())
                 .with("State", ServerState.of(membership.self().profile().declared()).text())
                 .with("Version", identity.version())
-                .with("StartedAt", startedAt)
+                .with("StartedAt", startedAt).with("Warnings", setup.warnings())
                 .with("Java", System.getProperty("java.vendor") + " " + System.getProperty("java.version"))
                 .with("System", System.getProperty("os.name") + " " + System.getProperty("os.version") + ", "
                         + Runtime.getRuntime().availableProcessors() + " processors")
@@ -76,6 +85,7 @@ public final class NodeAdminResource {
     }
 
     private Document describe(Setting setting, SettingGroup group) {
+        Settings settings = config.settings();
         return new Document().with("Key", setting.environmentKey()).with("Group", group.title())
                 .with("Value", settings.redactedText(setting)).with("Default", setting.defaultValue())
                 .with("Origin", LowerCase.of(settings.value(setting).origin().name()))

@@ -1,0 +1,58 @@
+package apidrive.api.admin;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Setting;
+import apidrive.common.wire.Document;
+import apidrive.http.connection.TomcatSettings;
+
+/**
+ * Finds the mistakes in a node's installation that an administrator's request reveals. Pure.
+ *
+ * @param host   the host name in the request
+ * @param tomcat empty in another container
+ */
+public record SetupReport(NodeConfig config, String host, String contextPath, Optional<TomcatSettings> tomcat) {
+    private static final Predicate<String> IS_LOOPBACK =
+            Pattern.compile("(?i)(.+\\.)?localhost|127\\.[\\d.]+|0\\.0\\.0\\.0|\\[?::1]?").asMatchPredicate();
+
+    /** Returns the warnings, the gravest first. */
+    public List<Document> warnings() {
+        return Stream.of(accessLog(), address(), connector()).flatMap(Optional::stream).map(Warning::toDocument)
+                .toList();
+    }
+
+    private Optional<Warning> accessLog() {
+        return tomcat.filter(TomcatSettings::logsUrls).map(settings -> new Warning("access-log", "links are logged",
+                "Tomcat’s access log records the secrets of links",
+                "Anyone who reads that log can open the shared files. Remove the AccessLogValve from server.xml, "
+                + "restart Tomcat, and delete the old access logs."));
+    }
+
+    private Optional<Warning> address() {
+        URI url = config.publicUrl();
+        Setting setting = config.settings().text(Setting.PUBLIC_URL).isEmpty() ? Setting.URL : Setting.PUBLIC_URL;
+        boolean isMissing = tomcat.isPresent() && config.settings().text(setting).isEmpty();
+        boolean isOnlyLocal = IS_LOOPBACK.test(url.getHost()) && !IS_LOOPBACK.test(host);
+        if (!isMissing && !isOnlyLocal && url.getRawPath().endsWith(contextPath)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Warning("url", "wrong address in links", "Links and invitations begin with " + url,
+                "Other people cannot open them. Set " + setting.environmentKey() + " to the address of the drive"
+                + (contextPath.isEmpty() ? "" : ", including " + contextPath) + ", and restart this server."));
+    }
+
+    private Optional<Warning> connector() {
+        return tomcat.map(TomcatSettings::missingAttributes).filter(missing -> !missing.isEmpty())
+                .map(missing -> new Warning("connector", "Tomcat needs settings",
+                        "Tomcat can make sync apps and S3 programs fail",
+                        "Set these attributes of the Connector in server.xml, and restart Tomcat: "
+                        + String.join(" ", missing)));
+    }
+}
