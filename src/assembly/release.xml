@@ -89,6 +89,8 @@
       <includes>
         <include>%regex[(backup|failover|spread)/[a-z-]+]</include>
         <include>container/*.sh</include>
+        <include>tomcat/install</include>
+        <include>tomcat/service.sh</include>
       </includes>
       <excludes>
         <exclude>test/</exclude>

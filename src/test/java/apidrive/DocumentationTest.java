@@ -22,7 +22,7 @@ class DocumentationTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)");
     /** Commands that install or start a node. Their tests and the scripts in {@code ops} choose other ports. */
     private static final Pattern STARTS_A_NODE =
-            Pattern.compile("\\.war (serve|demo|admin-link)|podman run|mvn jetty:run|systemctl");
+            Pattern.compile("\\.war (serve|demo|admin-link)|podman run|mvn jetty:run|systemctl|tomcat/install");
 
     @Test
     void lists_every_setting_with_its_default_and_meaning() throws IOException {

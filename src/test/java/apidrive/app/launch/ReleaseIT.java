@@ -27,6 +27,7 @@ class ReleaseIT {
                 ln -s 'my programs/bin/apidrive' link
                 ln -s ../link bin/apidrive
                 PATH=$PWD/bin:$PATH
+                'my programs/ops/tomcat/install' --help
                 set +u
                 source <(apidrive generate-completion)
                 complete -p apidrive
