@@ -99,7 +99,7 @@ final class DirectoryModule implements AutoCloseable {
     Place place(Function<NodeId, String> urls) {
         Optional<NodeId> host = location.host().map(NodeId::new);
         return new Place(host, host.map(urls).map(url -> List.of(url.replaceFirst("^https?://", "")))
-                .orElseGet(location::databaseServers));
+                .orElseGet(location::databaseServers), location.isInDatabaseOfAnyNode());
     }
 
     /** Adds the part that needs the peers. Call it once, before the methods below. */

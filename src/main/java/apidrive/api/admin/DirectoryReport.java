@@ -12,9 +12,10 @@ import apidrive.directory.connection.DirectoryCopies;
 /**
  * Says in words how safe the names are, so that the admin page and the command line say the same. Pure.
  *
- * @param makesDumps false in an open network
+ * @param makesDumps       false in an open network
+ * @param isInNodeDatabase whether the directory shares the external database of one node
  */
-record DirectoryReport(Status status, FaultTolerance tolerance, boolean makesDumps) {
+record DirectoryReport(Status status, FaultTolerance tolerance, boolean makesDumps, boolean isInNodeDatabase) {
     /** Dumps follow changes within an hour. */
     private static final Duration DUMP_OVERDUE = Duration.ofHours(2);
     private static final int DUMP_COPIES = 2;  // so that one outlives the server that has the directory
@@ -85,6 +86,12 @@ record DirectoryReport(Status status, FaultTolerance tolerance, boolean makesDum
             return Optional.of(new Warning("standby", "a copy of the names is missing",
                     "Only " + copies.total() + " of " + hosts.size() + " database servers have the directory",
                     "If one more fails, changes may have to wait. Start the missing standby."));
+        }
+        if (isInNodeDatabase && !isCluster && !isAlone() && !tolerance.network().isOpen()) {
+            return Optional.of(new Warning("unreplicated", "depends on one database",
+                    "All names and accounts are in the database of " + String.join(" or ", hosts),
+                    "If it fails, the whole drive stops, however many servers it has. Move the directory to the "
+                    + "embedded PostgreSQL, which three full servers replicate, or to a cluster with standbys."));
         }
         return Optional.empty();
     }

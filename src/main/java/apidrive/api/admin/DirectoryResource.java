@@ -28,8 +28,9 @@ public final class DirectoryResource {
      *
      * @param server the node whose machine has it; empty for a DBA's database, and if this node does not know
      * @param hosts  the address of that node, or of each server of the DBA's database, as host and port
+     * @param isInNodeDatabase whether it shares that node's external database, which the nodes do not replicate
      */
-    public record Place(Optional<NodeId> server, List<String> hosts) {
+    public record Place(Optional<NodeId> server, List<String> hosts, boolean isInNodeDatabase) {
     }
 
     private final DirectoryConnection directory;
@@ -55,8 +56,8 @@ public final class DirectoryResource {
         Optional<GroupStatus> group = monitor.group();
         Place where = group.map(status -> status.roster().primary()).map(DirectoryResource::place).orElseGet(place);
         FaultTolerance tolerance = monitor.tolerance(group, where.hosts());
-        Optional<DirectoryReport> report =
-                job.current().map(status -> new DirectoryReport(status, tolerance, makesDumps));
+        Optional<DirectoryReport> report = job.current()
+                .map(status -> new DirectoryReport(status, tolerance, makesDumps, where.isInNodeDatabase()));
         Optional<Instant> dumpedAt = job.lastKnown().flatMap(status -> status.dump().dumpedAt());
         return HealthResource.describe(directory.state())
                 .with("Server", where.server().map(NodeId::toString).orElse(null)).with("Hosts", where.hosts())
@@ -70,7 +71,7 @@ public final class DirectoryResource {
     }
 
     private static Place place(Server primary) {
-        return new Place(Optional.of(primary.address().node()), List.of(GroupStatus.name(primary)));
+        return new Place(Optional.of(primary.address().node()), List.of(GroupStatus.name(primary)), false);
     }
 
     private static List<Document> servers(GroupStatus group) {

@@ -94,7 +94,8 @@ record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> gro
         if (copies.total() == 1) {
             return Optional.of("names and accounts have one copy, on " + String.join(" or ", hosts) + ". "
                     + (network.isOpen() || network.fullNodes() >= VOTERS ? "Their database needs standbys."
-                            : "They need three full servers, or a database with standbys."));
+                            : "They need an embedded directory on three full servers, or a database with "
+                                    + "standbys."));
         }
         if (!copies.isSynchronous() || !copies.unsafeSettings().isEmpty()) {
             return Optional.of("the database of the directory can lose confirmed changes. See the warning.");

@@ -85,6 +85,11 @@ public final class DirectoryLocation implements AutoCloseable {
         });
     }
 
+    /** Whether the directory shares the external database of this node or of a peer. Never waits. */
+    public boolean isInDatabaseOfAnyNode() {
+        return host().isPresent() && group().isEmpty() && !kind().equals(Optional.of(Kind.EMBEDDED));
+    }
+
     /** Returns the group of nodes that replicate the embedded directory in use. Never waits. */
     public Optional<UUID> group() {
         return told().flatMap(DirectoryAddress::groupId);

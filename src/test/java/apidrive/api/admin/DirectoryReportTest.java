@@ -41,6 +41,14 @@ class DirectoryReportTest {
     }
 
     @Test
+    void warns_if_several_servers_depend_on_the_database_of_one() {
+        assertThat(inNodeDatabase(UNREPLICATED, 3, false)).extracting(Warning::kind).containsExactly("unreplicated");
+        assertThat(inNodeDatabase(UNREPLICATED, 1, false)).as("one server").isEmpty();
+        assertThat(inNodeDatabase(UNREPLICATED, 3, true)).as("an open network").isEmpty();
+        assertThat(inNodeDatabase(copies(2, OptionalInt.of(2)), 3, false)).as("with standbys").isEmpty();
+    }
+
+    @Test
     void a_synchronous_cluster_has_three_copies_of_the_names() {
         DirectoryReport report = report(status(copies(2, OptionalInt.of(2)), FRESH), THREE_HOSTS, 3, true);
 
@@ -102,7 +110,13 @@ class DirectoryReportTest {
 
     private static DirectoryReport report(Status status, List<String> hosts, int servers, boolean makesDumps) {
         return new DirectoryReport(status, new FaultTolerance(Optional.of(status.copies()), Optional.empty(), hosts,
-                new FaultTolerance.Network(!makesDumps, servers, servers, servers, 2, false)), makesDumps);
+                new FaultTolerance.Network(!makesDumps, servers, servers, servers, 2, false)), makesDumps, false);
+    }
+
+    private static List<Warning> inNodeDatabase(DirectoryCopies copies, int servers, boolean isOpen) {
+        FaultTolerance.Network network = new FaultTolerance.Network(isOpen, servers, 1, servers, 2, false);
+        FaultTolerance tolerance = new FaultTolerance(Optional.of(copies), Optional.empty(), ONE_HOST, network);
+        return new DirectoryReport(status(copies, FRESH), tolerance, !isOpen, true).warnings();
     }
 
     private static Status status(DirectoryCopies copies, DumpStatus dump) {
