@@ -12,7 +12,6 @@ is_running() {
   [ -s $pid_file ] && grep -qsPz "(?s)State:\t[^Z].*\nUid:\t$(id -u tomcat)\t" "/proc/$(< $pid_file)/status"
 }
 
-# Also fails if another program has the port, because Tomcat would start without it.
 stop_tomcat() {
   if is_running; then
     echo "Stopping Tomcat"
@@ -20,13 +19,16 @@ stop_tomcat() {
     if has_systemd; then systemctl stop tomcat10; else kill "$(< $pid_file)"; fi
     while is_running; do sleep 0.2; done
   fi
+}
+
+# Tomcat would start even if another program has its port.
+check_port() {
   if (: < "/dev/tcp/$host/$port") 2> /dev/null; then
     fail "another program uses the port $port. Stop it or choose another port, and run this script again."
   fi
 }
 
 start_tomcat() {
-  stop_tomcat
   if [ -e "$state/ROOT.xml" ]; then start_postgresql; fi
   if has_systemd; then
     echo "Starting Tomcat"
@@ -49,6 +51,7 @@ await_node() {
     sleep 1
     if [[ $answer = *'"Directory":"down"'* && -z $has_hinted ]]; then
       echo "Waiting for the directory. If this lasts, read \"Several Tomcats\" in src/site/markdown/install.md."
+      grep -oP '"(Reason|Advice)":"\K[^"]+' <<< "$answer" || true
       has_hinted=yes
     fi
     if [[ $answer = *'could not start'* ]] || ((SECONDS > deadline)) || ! is_running; then

@@ -75,6 +75,13 @@ class StorageNodeIT {
     }
 
     @Test
+    void the_full_node_warns_that_all_names_are_in_its_database() {
+        TestClient admin = adminSession(full);
+
+        await().untilAsserted(() -> assertThat(admin.read("directory")).contains("\"Kind\":\"unreplicated\""));
+    }
+
+    @Test
     void stores_chunks_and_returns_public_bytes() {
         String id = web.put("/api/drive/chunk", "a chunk").document().text("Id").orElseThrow();
         String root = TestClient.of(full).put("/api/drive/object", "an object").document().text("Root").orElseThrow();
