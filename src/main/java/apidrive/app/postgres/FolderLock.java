@@ -7,12 +7,17 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 
+import apidrive.common.job.Threads;
 import apidrive.common.os.OperatingSystem;
 
 /** Keeps two processes from running a server in one folder. The operating system releases it after a crash. */
 public final class FolderLock implements AutoCloseable {
     private static final String FILE = "lock";
+    /** A command that checks whether the node runs holds the lock for a moment. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Path folder;
     private final FileChannel channel;
@@ -28,7 +33,7 @@ public final class FolderLock implements AutoCloseable {
             Folders.create(folder);
             FileChannel channel =
                     FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (tryLock(channel)) {
+            if (awaitLock(channel)) {
                 return new FolderLock(folder, channel);
             }
             channel.close();
@@ -67,6 +72,15 @@ public final class FolderLock implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean awaitLock(FileChannel channel) throws IOException {
+        for (long retries = MAX_WAIT.dividedBy(POLL_INTERVAL); !tryLock(channel); retries--) {
+            if (retries == 0 || !Threads.sleep(POLL_INTERVAL)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {
