@@ -12,7 +12,7 @@ import apidrive.DocumentedCommands;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The release archive and the command {@code apidrive}. */
+/** The release archive and the command {@code apidrive}. Needs a build with {@code -Prelease}. */
 class ReleaseIT {
     private static final Path TARGET = Path.of(System.getProperty("apidrive-test.war")).getParent();
 
