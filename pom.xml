@@ -23,8 +23,13 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <jetty.http.host>127.0.0.1</jetty.http.host>
     <jetty.http.port>8080</jetty.http.port>
-    <!-- Integration tests (*IT) start browsers, command-line clients and whole servers. "mvn verify -DskipITs=false" runs them too -->
+    <!-- Integration tests (*IT) start browsers, command-line clients and whole servers. "mvn verify -Prelease -DskipITs=false" runs them too -->
     <skipITs>true</skipITs>
+    <excludedGroups>thorough</excludedGroups>
+    <!-- Many tests cause errors on purpose. The log of each class goes to target/*-reports/CLASS-output.txt -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- JVMs that run tests side by side. More than two cores, because many tests wait for real time -->
+    <forkCount>3</forkCount>
     <java.of.tests>@src/test/resources/jvm.options -Duser.timezone=Pacific/Auckland
       -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</java.of.tests>
 
@@ -658,7 +663,9 @@
           <compilerArgs>
             <arg>-J-XX:TieredStopAtLevel=1</arg>  <!-- javac ends before optimizing it would pay -->
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-Xlint:all,-processing,-serial</arg>
+            <arg>-J-Xmn256m</arg>
+            <arg>-XDstringConcat=inline</arg>  <!-- otherwise each JVM generates code for every "+" of strings -->
+            <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -685,7 +692,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <forkCount>3</forkCount>  <!-- many tests wait for real time -->
+          <runOrder>alphabetical</runOrder>  <!-- classes that share a node follow each other -->
           <trimStackTrace>false</trimStackTrace>
           <argLine>-Xmx768m ${java.of.tests}</argLine>
           <environmentVariables>
@@ -706,7 +713,6 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <forkCount>3</forkCount>  <!-- each has ports and folders of its own, and waits for processes to start and end -->
               <runOrder>alphabetical</runOrder>  <!-- the longest, in apidrive.app, do not run alone at the end -->
               <trimStackTrace>false</trimStackTrace>
               <systemPropertyVariables>
@@ -901,6 +907,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>apidrive-test.thorough</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- "mvn package -Prelease" adds the bill of materials, the release archive with the licences, and checksums -->
     <profile>
       <id>release</id>

@@ -3,6 +3,7 @@ package apidrive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import apidrive.app.launch.WarProcess;
+import apidrive.testing.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,10 +59,10 @@ public final class DocumentedCommands {
     /** Runs commands in {@code folder} with bash and returns their output; fails at the first command that fails. */
     public static String run(Path folder, String... commands) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("bash", "-euo", "pipefail", "-c", String.join("\n", commands))
-                .directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+                .directory(folder.toFile());
         builder.environment().put("no_proxy", "*");
         builder.environment().put("JDK_JAVA_OPTIONS", WarProcess.QUICK);
-        Process process = builder.start();
+        Process process = Programs.start(builder);
         process.getOutputStream().close();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(out).isZero();

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the documented commands that no feature test covers. */
 class DocumentedCommandsIT {
+    @Shared
+    private static TestNode shared;
     @TempDir
     private Path folder;
 
@@ -136,18 +139,16 @@ class DocumentedCommandsIT {
 
     @Test
     void the_commands_of_the_cloudstrype_page_work() throws Exception {
-        try (TestNode node = TestNode.start()) {
-            String jwt = invite(administrator(node), "ada").signedOut()
-                    .ok("POST", "/api/drive/jwt", "Name", "ada", "Password", PASSWORD).text("AccessToken")
-                    .orElseThrow();
+        String jwt = invite(administrator(shared), "ada").signedOut()
+                .ok("POST", "/api/drive/jwt", "Name", "ada", "Password", PASSWORD).text("AccessToken")
+                .orElseThrow();
 
-            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
-                    "jwt=" + jwt, DocumentedCommands.blocks("cloudstrype.md").get(0));
+        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + shared.uri(""),
+                "jwt=" + jwt, DocumentedCommands.blocks("cloudstrype.md").get(0));
 
-            assertThat(out).startsWith("Hello, Cloudstrype\n<chunk_data>{")
-                    .contains("\"path\":\"/notes\"", "\"attrs\":{\"colour\":\"red\"}").endsWith("}]");
-            assertThat(folder.resolve("copy.txt")).hasContent("Hello, Cloudstrype");
-        }
+        assertThat(out).startsWith("Hello, Cloudstrype\n<chunk_data>{")
+                .contains("\"path\":\"/notes\"", "\"attrs\":{\"colour\":\"red\"}").endsWith("}]");
+        assertThat(folder.resolve("copy.txt")).hasContent("Hello, Cloudstrype");
     }
 
     @Test

@@ -38,20 +38,6 @@ class CopiesIT {
     }
 
     @Test
-    void three_of_five_nodes_store_a_chunk_and_all_return_it() {
-        network(5);
-        List<Chunk> chunks = storeAll();
-
-        soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
-        soon().untilAsserted(() -> assertThat(sum(HEAL)).as("confirmed copies leave the heal queue").isZero());
-        for (Chunk chunk : chunks) {
-            for (TestNode node : nodes) {
-                assertThat(get(node, chunk)).isEqualTo(chunk.data());
-            }
-        }
-    }
-
-    @Test
     void a_store_response_names_at_least_two_replicas() {
         network(4);
         for (int i = 0; i < 20; i++) {
@@ -83,10 +69,16 @@ class CopiesIT {
     }
 
     @Test
-    void heals_all_chunks_after_two_nodes_die() {
+    void three_of_five_nodes_store_a_chunk_also_after_two_die() {
         network(5);
         List<Chunk> chunks = storeAll();
         soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
+        soon().untilAsserted(() -> assertThat(sum(HEAL)).as("confirmed copies leave the heal queue").isZero());
+        for (Chunk chunk : chunks) {
+            for (TestNode node : nodes) {
+                assertThat(get(node, chunk)).isEqualTo(chunk.data());
+            }
+        }
         nodes.forEach(node -> node.database().execute(BACKDATE));
 
         nodes.remove(4).close();

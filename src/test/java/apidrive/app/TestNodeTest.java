@@ -7,7 +7,7 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 
 class TestNodeTest {
-    @SharedNode
+    @Shared
     private static TestNode node;
 
     @Test

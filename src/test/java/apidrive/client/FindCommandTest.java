@@ -3,6 +3,7 @@ package apidrive.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.cli.ExitCode;
 import apidrive.testing.TestAccounts;
@@ -13,30 +14,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code find} against a real node. Each test has words of its own. */
 class FindCommandTest {
+    @Shared
     private static TestNode node;
     private static TestClient files;
     private static Computer ada;
 
     @BeforeAll
     static void start(@TempDir Path homes) throws IOException {
-        node = TestNode.start();
         TestClient admin = TestAccounts.administrator(node);
         admin.ok("PUT", "/api/admin/policy", "SearchInContents", true);
         TestAccounts.invite(admin, "bob");
         files = TestAccounts.invite(admin, "ada").under(TestFiles.FILES + "ada/");
         ada = Computer.login(homes, node.uri(""), "ada");
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

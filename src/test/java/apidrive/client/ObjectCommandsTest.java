@@ -13,33 +13,24 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.files.Download;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code put --object} and {@code get ROOT} through a real node. */
 class ObjectCommandsTest {
     private static final byte[] DATA = Cli.bytes(3_000_000, 12);
+    @Shared
     private static TestNode node;
 
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void start() {
-        node = TestNode.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
 
     @Test
     void an_object_is_downloaded_under_its_original_name() throws Exception {
@@ -192,6 +183,7 @@ class ObjectCommandsTest {
         assertThat(folder.resolve("back")).isEmptyFile();
     }
 
+    @Thorough
     @Test
     void a_killed_put_resumes_where_it_stopped() throws Exception {
         byte[] data = Cli.bytes(80 << 20, 5);
@@ -204,8 +196,8 @@ class ObjectCommandsTest {
                         "SELECT COALESCE(max(received), 0) FROM directory.upload WHERE length = 83886080") > 0);
         process.destroyForcibly().waitFor();
         assertThat(journal).exists();
-        await().until(() -> node.database().number("SELECT count(*) FROM directory.upload WHERE writer IS NOT NULL")
-                == 0);
+        await().until(() -> node.database().number(
+                "SELECT count(*) FROM directory.upload WHERE length = 83886080 AND writer IS NOT NULL") == 0);
         long received = node.database().number("SELECT received FROM directory.upload WHERE length = 83886080");
         assertThat(received).isBetween(1L, data.length - 1L);
 

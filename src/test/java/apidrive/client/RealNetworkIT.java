@@ -32,6 +32,7 @@ import apidrive.common.wire.Chunk;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,6 +155,7 @@ class RealNetworkIT {
         assertThat(nodes).allSatisfy(node -> assertThat(node.database().number(COUNT)).isEqualTo(CHUNKS));
     }
 
+    @Thorough
     @Test
     void replicate_all_covers_every_page_of_chunks() throws Exception {
         storeSmall(nodes.get(1), PAGE + 500);

@@ -10,12 +10,14 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.Rounds;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests with real nodes on a real PostgreSQL. */
 class RealNodeIT {
-    private static final int CHUNKS = 1_200;
+    private static final int CHUNKS = Rounds.of(150, 1_200);
     private static final byte[] DATA = Cli.bytes((CHUNKS - 1) * Chunk.MAX_BYTES + 77, 4);
 
     @TempDir
@@ -46,6 +48,7 @@ class RealNodeIT {
         }
     }
 
+    @Thorough
     @Test
     void a_killed_put_resumes_where_it_stopped() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.Report;
@@ -33,9 +34,7 @@ import apidrive.testing.OddNames;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import com.sun.net.httpserver.HttpExchange;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +46,7 @@ class SyncCommandIT {
             Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");
     private static final String ANY_NUMBER = "--allow-mass-delete";
     private static final FileTime MONDAY = FileTime.from(Instant.parse("2001-01-01T12:00:00.123456789Z"));
+    @Shared
     private static TestNode node;
 
     private final String name = UUID.randomUUID().toString();
@@ -58,16 +58,6 @@ class SyncCommandIT {
 
     @TempDir
     private Path outside;
-
-    @BeforeAll
-    static void start() {
-        node = TestNode.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
 
     @AfterEach
     void stopProxy() {

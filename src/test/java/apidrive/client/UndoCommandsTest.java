@@ -13,16 +13,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.cli.ExitCode;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code rewind} and {@code restore} in a private space. Each test has a folder of its own. */
 class UndoCommandsTest {
+    @Shared
     private static TestNode node;
     private static TestClient web;
     private static TestClient files;
@@ -30,17 +31,11 @@ class UndoCommandsTest {
 
     @BeforeAll
     static void start(@TempDir Path homes) throws IOException {
-        node = TestNode.start();
         TestClient admin = administrator(node);
         invite(admin, "bob");
         web = invite(admin, "ada");
         files = web.under(FILES + "ada/");
         ada = Computer.login(homes, node.uri(""), "ada");
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

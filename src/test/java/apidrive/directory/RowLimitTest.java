@@ -56,6 +56,7 @@ import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,7 @@ class RowLimitTest {
         database.close();
     }
 
+    @Thorough
     @Test
     void refuses_a_copy_that_does_not_fit_before_it_writes() {
         long before = database.number("SELECT pg_database_size(current_database())");
@@ -118,6 +120,7 @@ class RowLimitTest {
         assertThat(database.number("SELECT pg_database_size(current_database())") - before).isLessThan(LIMIT);
     }
 
+    @Thorough
     @Test
     void metadata_counts_by_its_text_even_if_postgresql_compresses_it() {
         directory.put(path("0/file"), ada, Precondition.NONE, draft(Map.of("a", "\1".repeat(4_000))));
@@ -163,6 +166,7 @@ class RowLimitTest {
         client.serve(() -> put("bucket/b"));
     }
 
+    @Thorough
     @Test
     void a_guest_gets_no_new_budget_from_each_new_address() {
         guest(Right.values());
@@ -216,6 +220,7 @@ class RowLimitTest {
         assertThat(written.get()).isGreaterThan(10 * RowUsage.ROW_BYTES);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"account 00000000-0000-0000-0000-000000000001", "everybody", "address 192.0.2.1/32"})
     void a_space_gives_one_recipient_at_most_a_thousand_shares(String subject) {
@@ -251,6 +256,7 @@ class RowLimitTest {
                 Precondition.NONE, Precondition.NONE)::copy);
     }
 
+    @Thorough
     @Test
     void charges_each_kind_of_row_about_what_the_count_finds() {
         Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
@@ -287,6 +293,7 @@ class RowLimitTest {
         });
     }
 
+    @Thorough
     @Test
     void concurrent_writers_on_three_nodes_stop_near_the_limit() {
         List<Directory> nodes = List.of(newNode(), newNode(), newNode());
@@ -321,6 +328,7 @@ class RowLimitTest {
         assertThat(node.createFolder(path("new/"), ada)).isTrue();
     }
 
+    @Thorough
     @Test
     void deletions_that_add_more_than_they_free_stop_at_twice_the_limit() {
         String folder = noise(1_000) + "/";
@@ -472,6 +480,7 @@ class RowLimitTest {
         assertThat(database.number(LOG_ROWS)).isEqualTo(rows);
     }
 
+    @Thorough
     @Test
     void on_a_full_disk_each_owner_writes_a_few_rows_and_can_still_delete() {
         diskRoom = 0;

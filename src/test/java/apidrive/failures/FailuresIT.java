@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Injects a few faults into a network of three processes; {@code ops/test/chunk-failures} runs longer. With
  * {@code -Dapidrive-test.previous=WAR}, the network starts with that build and is upgraded.
  */
+@Thorough
 class FailuresIT {
     private static final Duration HOLD = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(40);

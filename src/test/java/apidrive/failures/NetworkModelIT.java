@@ -24,6 +24,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * meanwhile. While a node is stopped, no chunk is blocked or unblocked, because that node would learn of it only at
  * the next sync.
  */
+@Thorough
 class NetworkModelIT {
     private static final int NODES = 3;
     private static final int NUMBERS = 400;  // few, so that most are stored, blocked, unblocked and stored again

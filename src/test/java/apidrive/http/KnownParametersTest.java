@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 
 import apidrive.api.s3.TestS3;
+import apidrive.app.Shared;
+import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
@@ -22,12 +24,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A request with a parameter that its operation does not know changes nothing. */
 class KnownParametersTest {
+    @Shared
+    private static TestNode node;
     private static TestS3 s3;
     private static TestClient files;
 
     @BeforeAll
     static void start() {
-        s3 = TestS3.start();
+        s3 = TestS3.on(node, "alice");
         files = s3.person().under(TestFiles.FILES + "alice/");
         files.write("all/file", "kept");
     }

@@ -12,11 +12,13 @@ import java.time.Instant;
 import apidrive.common.problem.Problem;
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Files leave a suspended store, and their other copies stay until they have. */
+@Thorough
 class SuspendedStoresIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Layout ONE_COPY = Layout.copies(MEMBERS, 1);

@@ -2,9 +2,7 @@ package apidrive.testing;
 
 import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,8 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -25,19 +25,17 @@ import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** A headless Chromium. Tests that use it are skipped if Chromium is not installed. */
+/**
+ * A window of the shared {@link Chromium}, which begins without cookies, storage and cache. Only one may be open at
+ * a time. Tests that use it are skipped if Chromium is not installed.
+ */
 public class Browser implements AutoCloseable {
-    /** Not the script in /usr/bin: the driver would end only that script, and the browser would keep running. */
-    private static final File CHROMIUM = new File("/usr/lib/chromium/chromium-headless-shell");
-    private static final File DRIVER = new File("/usr/bin/chromedriver");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);  // each poll costs milliseconds of CPU time
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
     /** Prevents the native save dialog, which a test cannot operate. */
@@ -46,35 +44,24 @@ public class Browser implements AutoCloseable {
 
     public final ChromeDriver driver;
     private final Path downloads;
+    private final String firstWindow;
+    private final Set<String> origins = new HashSet<>();
 
     /** Downloads go to a new folder in {@code folder}. */
     public Browser(Path folder) {
-        this(folder, Level.ALL);
-    }
-
-    /** A measurement turns the {@code networkLog} off, because it makes each request much slower. */
-    protected Browser(Path folder, Level networkLog) {
-        assumeTrue(CHROMIUM.canExecute() && DRIVER.canExecute(),
-                "Chromium is missing: install chromium-headless-shell and chromium-driver");
         this.downloads = folder.resolve("downloads");
-        LoggingPreferences logs = new LoggingPreferences();
-        logs.enable(LogType.BROWSER, Level.ALL);
-        logs.enable(LogType.PERFORMANCE, networkLog);
-        ChromeOptions options = new ChromeOptions();
-        options.setBinary(CHROMIUM);
-        options.setCapability("goog:loggingPrefs", logs);
-        options.addArguments("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-                "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
-                "--disable-dev-shm-usage", "--force-prefers-reduced-motion",
-                "--host-resolver-rules=MAP drive-test 127.0.0.1",
-                "--disable-features=BackForwardCache");  // leaving a page ends its requests
-        driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
+        this.driver = Chromium.shared();
+        this.firstWindow = driver.getWindowHandle();
+        driver.switchTo().newWindow(WindowType.WINDOW);
+        stopRecordingRequests();
+        clearLogs();
         driver.executeCdpCommand("Browser.setDownloadBehavior",
                 Map.of("behavior", "allow", "downloadPath", downloads.toAbsolutePath().toString()));
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", NO_PICKER));
     }
 
     public void open(URI page) {
+        origins.add(page.getScheme() + "://" + page.getRawAuthority());
         driver.get(page.toString());
         await("the page is ready", () -> find("html").getDomAttribute("data-ready") != null);
     }
@@ -82,9 +69,13 @@ public class Browser implements AutoCloseable {
     /** Clears the console and network logs, then opens the page. */
     public void clearLogsAndOpen(URI page) {
         driver.get("about:blank");
+        clearLogs();
+        open(page);
+    }
+
+    private void clearLogs() {
         driver.manage().logs().get(LogType.BROWSER);
         driver.manage().logs().get(LogType.PERFORMANCE);
-        open(page);
     }
 
     public WebElement find(String selector) {
@@ -169,7 +160,16 @@ public class Browser implements AutoCloseable {
                 + " + one.nodes.map((node) => node.html + node.failureSummary).join(' | '))))");
     }
 
-    /** Fails if the browser sent a request to another origin since the last call. */
+    /** Records requests from now on. This is off at first, because it slows down each page. */
+    public void recordRequests() {
+        driver.executeCdpCommand("Network.enable", Map.of());
+    }
+
+    private void stopRecordingRequests() {
+        driver.executeCdpCommand("Network.disable", Map.of());
+    }
+
+    /** Fails if a {@linkplain #recordRequests recorded} request went to another origin. Ends the recording. */
     public void assertRequestsOnlyTo(String origin) {
         List<String> urls = driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream().map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))
@@ -178,6 +178,7 @@ public class Browser implements AutoCloseable {
                 .filter(url -> !url.startsWith("chrome:") && !url.startsWith("data:")).toList();
         assertThat(urls).isNotEmpty()
                 .allMatch(url -> url.startsWith(origin + "/") || url.startsWith("blob:" + origin + "/"));
+        stopRecordingRequests();
     }
 
     /** Returns false if the element is hidden or covered. */
@@ -204,6 +205,12 @@ public class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        driver.quit();
+        driver.getWindowHandles().stream().filter(window -> !window.equals(firstWindow))
+                .forEach(window -> driver.switchTo().window(window).close());
+        driver.switchTo().window(firstWindow);
+        driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+        origins.forEach(origin -> driver.executeCdpCommand("Storage.clearDataForOrigin",
+                Map.of("origin", origin, "storageTypes", "all")));
     }
 }

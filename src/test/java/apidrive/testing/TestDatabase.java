@@ -73,12 +73,14 @@ public final class TestDatabase implements AutoCloseable {
 
     private final EmbeddedPostgres server;
     private final String name;
+    private final ReusedConnection asSuperuser;
     private HikariDataSource runner;
     private Duration ahead = Duration.ZERO;
 
     private TestDatabase(EmbeddedPostgres server, String name) {
         this.server = server;
         this.name = name;
+        this.asSuperuser = new ReusedConnection(superuser());
         BY_URL.put(jdbcUrl(), this);
     }
 
@@ -134,6 +136,7 @@ public final class TestDatabase implements AutoCloseable {
 
     /** Copies this database, like a restored backup. It must have no open connections. */
     public TestDatabase copy() {
+        asSuperuser.disconnect();
         return copyOf(server, name);
     }
 
@@ -175,7 +178,11 @@ public final class TestDatabase implements AutoCloseable {
 
     /** Runs one statement as superuser. */
     public void execute(String sql) {
-        execute(superuser(), sql);
+        asSuperuser.run(connection -> {
+            try (Statement statement = connection.createStatement()) {
+                return statement.execute(sql);
+            }
+        });
     }
 
     /** Sets the room on the directory's disk in bytes, as a node reports it. For tests without a node. */
@@ -186,11 +193,7 @@ public final class TestDatabase implements AutoCloseable {
 
     /** Runs one statement as superuser, with a value for each question mark. */
     public void update(String sql, Object... values) {
-        try (Connection connection = superuser().getConnection()) {
-            Sql.run(connection, sql, values);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+        asSuperuser.run(connection -> Sql.run(connection, sql, values));
     }
 
     /**
@@ -211,6 +214,7 @@ public final class TestDatabase implements AutoCloseable {
                   FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
                  WHERE pg_get_expr(adbin, adrelid) = 'now()'""")));
         execute("ALTER DATABASE " + name + " SET search_path = public, clock, pg_catalog");
+        asSuperuser.disconnect();
         return this;
     }
 
@@ -272,25 +276,18 @@ public final class TestDatabase implements AutoCloseable {
 
     /** The first column of the first row, as superuser. */
     public long number(String sql, Object... values) {
-        try (Connection connection = superuser().getConnection()) {
-            return Sql.first(connection, sql, row -> row.getLong(1), values).orElseThrow();
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+        return asSuperuser.run(connection -> Sql.first(connection, sql, row -> row.getLong(1), values).orElseThrow());
     }
 
     /** The first column of every row. */
     public List<String> texts(String sql, Object... values) {
-        try (Connection connection = superuser().getConnection()) {
-            return Sql.rows(connection, sql, row -> row.getString(1), values);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+        return asSuperuser.run(connection -> Sql.rows(connection, sql, row -> row.getString(1), values));
     }
 
     @Override
     public void close() {
         BY_URL.remove(jdbcUrl());
+        asSuperuser.disconnect();
         if (runner != null) {
             runner.close();
         }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.logging.Level;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 
@@ -82,7 +81,7 @@ class FilesPageSpeed {
     @Test
     void measure() throws IOException {
         try (TestNode node = TestNode.startDurable(Map.of());
-                PageBrowser browser = new PageBrowser(folder, Level.OFF)) {
+                PageBrowser browser = new PageBrowser(folder)) {
             TestClient ada = invite(administrator(node), "ada");
             concurrently(CLIENTS, client -> IntStream.range(0, LISTED_FILES / CLIENTS)
                     .map(file -> ada.write(FILES + "ada/many/" + client + "-" + file + ".txt", "text")).sum());
@@ -99,7 +98,7 @@ class FilesPageSpeed {
     @Test
     void measureGrid() throws IOException {
         try (TestNode node = TestNode.startDurable(Map.of());
-                PageBrowser browser = new PageBrowser(folder, Level.OFF)) {
+                PageBrowser browser = new PageBrowser(folder)) {
             TestClient ada = invite(administrator(node), "ada");
             for (int number = 0; number < PHOTOS; number++) {
                 ada.put(FILES + "ada/photos/" + number + ".jpg", photo(number)).is(201);

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
@@ -36,7 +37,7 @@ import apidrive.directory.share.Share;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 class GroupsTest {
     private static final String REVIEW = "/api/drive/account/review";
 
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static TestClient stranger;
@@ -61,14 +63,8 @@ class GroupsTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of());
         admin = administrator(node);
         stranger = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @BeforeEach
@@ -149,6 +145,7 @@ class GroupsTest {
         }
     }
 
+    @Thorough
     @Test
     void a_member_whose_own_reset_waits_elsewhere_does_not_keep_the_group_locked() throws SQLException {
         String link = createLink(editor.browser(), team + "/plan");
@@ -186,6 +183,7 @@ class GroupsTest {
         editor.browser().get(file).is(200);
     }
 
+    @Thorough
     @Test
     void deleting_a_group_hides_no_link_that_was_moved_out_of_it() {
         SyncApp accomplice = SyncApp.invite(admin, "accomplice");
@@ -204,6 +202,7 @@ class GroupsTest {
         stranger.get(link).is(404);
     }
 
+    @Thorough
     @Test
     void the_review_removes_a_member_whose_role_is_suspended_already() {
         SyncApp robbed = newAdministrator();
@@ -306,6 +305,7 @@ class GroupsTest {
         assertThat(editor.browser().write(file, "changed")).isIn(401, 403);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"the creator", "the remover"})
     void a_reset_suspends_the_link_of_a_former_member(String whose) {
@@ -336,6 +336,7 @@ class GroupsTest {
         stranger.get(link).is(404);
     }
 
+    @Thorough
     @Test
     void the_reset_of_a_manager_suspends_the_members_that_came_through_it_and_their_links() {
         SyncApp first = SyncApp.invite(admin, "first");
@@ -375,6 +376,7 @@ class GroupsTest {
         stranger.get(link).is(200);
     }
 
+    @Thorough
     @Test
     void the_link_of_a_member_with_40_sponsors_is_suspended_instead_of_getting_their_origins() {
         String link = createLink(editor.browser(), team + "/plan");
@@ -401,6 +403,7 @@ class GroupsTest {
         assertThat(node.directory().number(origins)).isEqualTo(before);
     }
 
+    @Thorough
     @Test
     void the_reset_of_an_administrator_covers_a_manager_that_was_deleted() {
         SyncApp robbed = newAdministrator();
@@ -416,6 +419,7 @@ class GroupsTest {
         accomplice.browser().get(file).is(200);
     }
 
+    @Thorough
     @Test
     void the_reset_of_an_administrator_suspends_the_link_of_a_member_who_left() {
         SyncApp robbed = newAdministrator();
@@ -440,6 +444,7 @@ class GroupsTest {
         assertThat(node.directory().number(length, team)).isEqualTo(before);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"steps down", "is deleted", "deletes its sponsor and steps down"})
     void a_reset_suspends_the_link_of_a_former_appointee(String fate) {
@@ -467,6 +472,7 @@ class GroupsTest {
         stranger.get(link).is(200);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"nothing", "deletes its sponsor", "joins again"})
     void a_reset_shows_the_member_of_an_appointee_who_has_resigned(String lastAct) {
@@ -494,6 +500,7 @@ class GroupsTest {
         assertThat(hidden.browser().status("GET", file)).isEqualTo(404);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_reset_shows_the_role_that_an_appointee_got_from_its_own_accomplice(boolean isDemotedBefore) {
@@ -513,6 +520,7 @@ class GroupsTest {
         assertThat(appointee.browser().status("GET", file)).isEqualTo(404);
     }
 
+    @Thorough
     @Test
     void a_promotion_by_another_administrator_hides_no_member() {
         SyncApp robbed = newAdministrator();
@@ -561,6 +569,7 @@ class GroupsTest {
         assertThat(owner.get(REVIEW).text()).doesNotContain(editor.name());
     }
 
+    @Thorough
     @Test
     void the_review_ends_a_takeover_by_an_address_that_was_removed_again() {
         SyncApp robbed = newAdministrator();
@@ -575,6 +584,7 @@ class GroupsTest {
         stranger.json("POST", "/api/drive/jwt", "Name", editor.name(), "Password", PASSWORD).is(401);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_member_that_leaves_during_the_review_hides_no_link_and_no_member(boolean isRemovedByAccomplice) {
@@ -593,6 +603,7 @@ class GroupsTest {
         assertThat(owner.get(REVIEW).text()).contains(second.name());
     }
 
+    @Thorough
     @Test
     void removing_a_member_in_the_review_suspends_its_links_and_members() {
         SyncApp robbed = newAdministrator();
@@ -609,6 +620,7 @@ class GroupsTest {
         second.browser().get(file).is(404);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_move_to_another_group_hides_no_link_of_an_accomplice(boolean isRemoved) {
@@ -627,6 +639,7 @@ class GroupsTest {
         stranger.get(link).is(404);
     }
 
+    @Thorough
     @Test
     void a_reset_suspends_a_chain_of_3000_managers() {
         node.directory().update("""
@@ -661,6 +674,7 @@ class GroupsTest {
         stranger.get(link).is(200);
     }
 
+    @Thorough
     @Test
     void a_manager_who_keeps_changing_roles_cannot_prevent_the_own_reset() {
         SyncApp accomplice = SyncApp.invite(admin, "accomplice");

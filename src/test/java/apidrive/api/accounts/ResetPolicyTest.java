@@ -18,12 +18,14 @@ import apidrive.common.wire.Document;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.origin.PolicyOrigins;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An intruder in an administrator's account must not come back as a stranger, a new account or a node. */
+@Thorough
 class ResetPolicyTest {
     private static final String POLICY = "/api/admin/policy";
     private static final String REVIEW = "/api/drive/account/review";

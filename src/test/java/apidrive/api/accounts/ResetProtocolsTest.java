@@ -49,6 +49,7 @@ import apidrive.http.auth.AdministratorAnswer;
 import apidrive.testing.LogRecorder;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
+import apidrive.testing.Thorough;
 import com.google.common.hash.Hashing;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.Curve;
@@ -62,6 +63,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** What an intruder has begun or signed in any protocol must not work after a reset. */
+@Thorough
 class ResetProtocolsTest {
     private static final String SHARD_KEY = "the key of the shard";
     private static final String OBJECTS = "/api/drive/object";

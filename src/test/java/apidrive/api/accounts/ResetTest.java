@@ -60,6 +60,7 @@ import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestDesktop;
 import apidrive.testing.TestThreads;
+import apidrive.testing.Thorough;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +110,7 @@ class ResetTest {
         database.execute("DELETE FROM directory.sign_in_failure");
     }
 
+    @Thorough
     @Test
     void a_flood_of_the_thiefs_requests_does_not_keep_a_reset_waiting() {
         TestClient thief = invite(admin, "flooded");
@@ -155,6 +157,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @Test
     void the_reset_of_a_mover_suspends_all_links_that_came_along() {
         TestClient colleague = invite(admin, "taken-from");
@@ -170,6 +173,7 @@ class ResetTest {
         links.forEach(link -> stranger.get(link + "/file").is(404));
     }
 
+    @Thorough
     @Test
     void a_link_that_a_colleague_has_moved_to_another_space_is_suspended_by_either_reset() {
         TestClient victim = invite(admin, "moved-victim");
@@ -193,6 +197,7 @@ class ResetTest {
         stranger.get(link).is(200);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"link", "cloudstrype", "lock-out", "change"})
     void every_kind_of_reset_suspends_every_kind_of_share(String way) {
@@ -263,6 +268,7 @@ class ResetTest {
         assertThat(entries(ann, "/api/drive/shares")).isEmpty();
     }
 
+    @Thorough
     @Test
     void a_kept_link_gets_a_new_secret_and_the_next_reset_suspends_it_again() {
         String listed = createLink(invite(admin, "bea"), "bea/");
@@ -276,6 +282,7 @@ class ResetTest {
         assertThat(stranger.status("GET", renewed)).isEqualTo(404);
     }
 
+    @Thorough
     @Test
     void the_review_has_pages_and_removes_all_at_once() {
         TestClient thief = invite(admin, "cal");
@@ -288,6 +295,7 @@ class ResetTest {
         assertThat(entries(cal, "/api/drive/shares")).isEmpty();
     }
 
+    @Thorough
     @Test
     void a_share_that_the_intruder_widened_is_suspended_and_those_of_other_members_stay() {
         TestClient thief = invite(admin, "dee");
@@ -304,6 +312,7 @@ class ResetTest {
         assertThat(items(colleague)).isEmpty();
     }
 
+    @Thorough
     @Test
     void files_come_back_from_a_store_that_withholds_them() {
         TestClient thief = invite(admin, "eva");
@@ -330,6 +339,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"removed", "disabled", "deleted"})
     void a_former_member_leaves_no_working_store_or_policy(String name) {
@@ -351,6 +361,7 @@ class ResetTest {
         assertThat(storage(team)).containsExactly("clouds", "working");
     }
 
+    @Thorough
     @Test
     void settings_address_application_lock_and_upload_of_an_intruder_stop_working() {
         TestClient thief = invite(admin, "fay");
@@ -379,6 +390,7 @@ class ResetTest {
         expect(fay, 200, "GET /oauth2/applications/" + app + "/");
     }
 
+    @Thorough
     @ParameterizedTest
     @CsvSource({"HistoryDays, 365, 30", "KeepsS3History, true, false", "Copies, 5, 3"})
     void a_lowered_setting_returns_to_its_highest_value(String setting, String high, String low) {
@@ -440,6 +452,7 @@ class ResetTest {
         hal.ok("POST", REVIEW + "/keep", "IsAll", true);
     }
 
+    @Thorough
     @Test
     void an_intruders_administrator_is_suspended_with_its_tokens_and_links() throws IOException {
         TestClient thief = inviteAdministrator("ida");
@@ -464,6 +477,7 @@ class ResetTest {
         assertThat(items(ida)).isEmpty();
     }
 
+    @Thorough
     @Test
     void administrators_cannot_hide_by_appointing_and_approving_each_other() {
         TestClient thief = inviteAdministrator("ned");
@@ -489,6 +503,7 @@ class ResetTest {
         assertThat(robbed.status("GET", "/api/admin/accounts")).isEqualTo(200);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"link", "token", "token-of-token"})
     void an_accomplice_is_not_spared_for_keeping_what_starts_the_reset(String means) {
@@ -519,6 +534,7 @@ class ResetTest {
         assertThat(colleague.status("GET", "/api/admin/accounts")).isEqualTo(200);
     }
 
+    @Thorough
     @Test
     void creating_the_robbed_account_again_hides_no_administrator() {
         TestClient accomplice = appoint(inviteAdministrator("quin"), "quin-accomplice");
@@ -531,6 +547,7 @@ class ResetTest {
         quin.ok("POST", REVIEW + "/keep", "IsAll", true);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"kept", "taken-over"})
     void a_suspended_administrator_that_the_intruder_revives_is_suspended_again(String way) {
@@ -552,6 +569,7 @@ class ResetTest {
         back.ok("POST", REVIEW + "/keep", "IsAll", true);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"disable", "demote", "delete", "upload", "quota"})
     void a_request_that_waits_behind_the_reset_changes_nothing(String way) throws SQLException {
@@ -630,6 +648,7 @@ class ResetTest {
         assertThat(thief.read("/api/drive/shares")).contains("\"sue\"").doesNotContain(link);
     }
 
+    @Thorough
     @Test
     void concurrent_requests_do_not_exceed_the_limit_on_stores() throws SQLException {
         TestClient owner = invite(admin, "many-stores");
@@ -647,6 +666,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @Test
     void a_reset_wins_a_deadlock_that_postgresql_would_let_it_lose() throws SQLException {
         appPassword(invite(admin, "tess"));
@@ -673,6 +693,7 @@ class ResetTest {
         use(tokenOf(lockOut.join())).get("/api/drive/account").is(200);
     }
 
+    @Thorough
     @Test
     void a_token_whose_creator_changes_during_a_request_sets_nothing_up() throws SQLException {
         TestClient token = newToken(inviteAdministrator("uma"));
@@ -690,6 +711,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @Test
     void a_password_link_that_waits_behind_the_reset_of_its_creator_sets_no_password() throws SQLException {
         TestClient thief = inviteAdministrator("linker");
@@ -711,6 +733,7 @@ class ResetTest {
         honest.get("/api/admin/accounts").is(200);
     }
 
+    @Thorough
     @Test
     void a_slow_reset_covers_the_mailed_links_and_sign_ins_of_its_whole_time() throws SQLException {
         invite(admin, "mailed");
@@ -735,6 +758,7 @@ class ResetTest {
                 .contains("mailer");
     }
 
+    @Thorough
     @Test
     void a_reset_that_waits_for_its_own_space_holds_up_no_group() throws SQLException {
         TestClient vera = invite(admin, "vera");
@@ -755,6 +779,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"owner", "administrator"})
     void a_folder_that_comes_back_from_a_thiefs_space_brings_no_working_link(String mover) {
@@ -774,6 +799,7 @@ class ResetTest {
         stranger.get(link).is(200);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_reset_suspends_the_links_of_a_colleague_into_which_a_folder_was_moved(boolean isFromOwnSpace) {
@@ -799,6 +825,7 @@ class ResetTest {
         links.forEach(link -> stranger.get(link + "/a/file").is(200));
     }
 
+    @Thorough
     @Test
     void a_reset_suspends_the_link_of_an_administrator_into_which_an_own_folder_was_moved() {
         TestClient thief = invite(admin, "helped");
@@ -812,6 +839,7 @@ class ResetTest {
         stranger.get(link).is(404);
     }
 
+    @Thorough
     @Test
     void a_share_that_got_a_folder_while_it_was_suspended_keeps_its_rights() {
         TestClient creator = invite(admin, "first-reset");
@@ -848,6 +876,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void an_administrator_from_the_command_line_is_suspended_after_a_takeover(boolean hasOrigin) {
@@ -867,6 +896,7 @@ class ResetTest {
         thief.get("/api/admin/accounts").is(200);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"operator", "command-line", "administrator"})
     void a_folder_that_a_helper_fetches_from_a_thiefs_group_brings_no_working_link(String helper) {
@@ -891,6 +921,7 @@ class ResetTest {
         stranger.get(link).is(200);
     }
 
+    @Thorough
     @Test
     void after_a_reset_a_folder_from_a_group_brings_no_working_link_either() {
         invite(admin, "lured");
@@ -916,6 +947,7 @@ class ResetTest {
         assertThat(throttle.attempt("account", "192.0.2.3/32", () -> Optional.of("owner"))).isPresent();
     }
 
+    @Thorough
     @Test
     void saving_an_unchanged_address_does_not_hide_it_from_the_reset() {
         invite(admin, "resaved");
@@ -927,6 +959,7 @@ class ResetTest {
         assertThat(database.number("SELECT count(email) FROM directory.account WHERE name = 'resaved'")).isZero();
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"keep", "remove", "reset"})
     void disabling_an_account_cancels_its_slow_work_on_shares(String work) throws SQLException {
@@ -982,6 +1015,7 @@ class ResetTest {
         thief.head(upload).is(404);
     }
 
+    @Thorough
     @Test
     void a_download_does_not_wait_for_the_locked_row_of_its_link() throws SQLException {
         TestClient owner = invite(admin, "locked-link");
@@ -1025,6 +1059,7 @@ class ResetTest {
         assertThat(kinds(wim)).containsExactly("email");
     }
 
+    @Thorough
     @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
@@ -1058,6 +1093,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"account", "drive"})
     void an_administrators_slow_requests_change_nothing_after_the_reset(String holder) throws IOException {
@@ -1086,6 +1122,7 @@ class ResetTest {
         }
     }
 
+    @Thorough
     @Test
     void a_suspended_administrators_slow_form_creates_no_account() throws IOException {
         TestClient straw = appoint(inviteAdministrator("slow-sponsor"), "slow-straw");
@@ -1101,6 +1138,7 @@ class ResetTest {
         admin.ok("DELETE", "/api/admin/accounts/slow-straw");  // or it waits in the review of every administrator
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"deleted", "demoted", "disabled"})
     void an_intruder_cannot_hide_things_behind_a_former_administrator(String way) {
@@ -1155,6 +1193,7 @@ class ResetTest {
         assertThat(kinds(kim)).containsExactly("share");
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"sign-out", "logout", "expiry"})
     void a_credential_that_has_ended_stays_listed_and_can_be_suspended(String way) {

@@ -26,6 +26,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.origin.Suspension;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An intruder who knows a colleague's link must not keep what they have brought within its reach. */
+@Thorough
 class ResetWidenedSharesTest {
     private static final List<String> ALL_RIGHTS = List.of("see", "read", "add", "change", "delete");
     private static final String IS_BLOCKING =

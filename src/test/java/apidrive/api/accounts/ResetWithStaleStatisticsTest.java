@@ -12,9 +12,11 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 /** An intruder can create thousands of links before PostgreSQL updates its statistics. */
+@Thorough
 class ResetWithStaleStatisticsTest {
     private static final String ANALYZE_WITHOUT_SHARES = """
             ALTER TABLE directory.origin SET (autovacuum_enabled = false);

@@ -23,6 +23,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.testing.HangGuard;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An intruder can make a reset slow, and must have no access meanwhile. */
+@Thorough
 class SlowResetTest {
     private static final String ACCOUNTS = "/api/admin/accounts";
     private static final String SESSION = "/api/drive/session";

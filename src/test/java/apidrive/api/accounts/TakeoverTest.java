@@ -20,6 +20,7 @@ import apidrive.directory.Spaces;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFactor;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class TakeoverTest {
         node.close();
     }
 
+    @Thorough
     @Test
     void ends_the_password_credentials_and_links_in_an_account_that_was_taken_over() {
         TestClient thief = appoint(operator, "ada");
@@ -60,6 +62,7 @@ class TakeoverTest {
         assertThat(reset(operator, "abe").read(FILES + "abe/file")).isEqualTo("secret");
     }
 
+    @Thorough
     @Test
     void follows_a_chain_of_administrators_also_if_they_reset_themselves_or_lock_the_owner_out_first() {
         TestClient thief = appoint(operator, "bea");
@@ -76,6 +79,7 @@ class TakeoverTest {
         third.get(OWN).is(401);
     }
 
+    @Thorough
     @Test
     void spares_the_actor_new_accounts_old_resets_and_accounts_that_another_administrator_has_reset_since() {
         TestClient robbed = appoint(operator, "dan");
@@ -105,6 +109,7 @@ class TakeoverTest {
         taken.get(OWN).is(401);
     }
 
+    @Thorough
     @Test
     void on_request_locks_the_new_accounts_that_came_through_the_robbed_one() {
         TestClient robbed = appoint(operator, "ida");
@@ -122,6 +127,7 @@ class TakeoverTest {
         spared.forEach(person -> person.get(OWN).is(200));
     }
 
+    @Thorough
     @Test
     void on_request_suspends_new_members_and_what_they_have_set_up_until_they_are_kept() {
         TestClient robbed = appoint(operator, "lea");
@@ -153,6 +159,7 @@ class TakeoverTest {
         accomplice.ok("PUT", "/api/drive/groups/legal/members/lena", "Role", "editor");
     }
 
+    @Thorough
     @Test
     void deleting_the_robbed_account_hides_no_new_member() {
         TestClient accomplice = invite(operator, "max");
@@ -184,6 +191,7 @@ class TakeoverTest {
                 .containsExactly("ned");
     }
 
+    @Thorough
     @Test
     void ends_the_access_to_an_account_whose_second_factor_was_removed() {
         TestFactor.setUp(node, invite(operator, "olga"));
@@ -208,6 +216,7 @@ class TakeoverTest {
         thief.get(OWN).is(401);
     }
 
+    @Thorough
     @Test
     void removes_the_second_factor_of_an_account_that_was_taken_over_but_not_that_of_a_newcomer() {
         TestClient thief = appoint(operator, "kim");
@@ -222,6 +231,7 @@ class TakeoverTest {
                 .containsExactly("kurt");
     }
 
+    @Thorough
     @Test
     void a_forgotten_password_ends_nothing_in_other_accounts_and_hides_nothing_from_a_later_lock_out() {
         TestClient forgetful = appoint(operator, "eva");

@@ -15,9 +15,11 @@ import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.directory.account.Accounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 /** An intruder in an administrator's account must not be able to delay the operator's lock-out. */
+@Thorough
 class UrgentLockOutTest {
     private static final String ACCOUNTS = "/api/admin/accounts/";
 

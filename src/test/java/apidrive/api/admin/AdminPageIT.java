@@ -146,6 +146,8 @@ class AdminPageIT {
 
     @Test
     void every_view_fits_a_phone_without_errors_or_external_requests() {
+        browser.recordRequests();
+        browser.signIn(node);
         assertThat(browser.layoutProblems(sections(), "admin")).isEmpty();
         assertThat(browser.consoleWarnings()).isEmpty();
         browser.assertRequestsOnlyTo(node.uri("").toString());

@@ -57,6 +57,8 @@ class NetworkPageIT extends NetworkPageFixture {
 
     @Test
     void is_accessible_and_fits_a_phone_without_external_requests() {
+        browser.recordRequests();
+        signIn();
         assertThat(browser.layoutProblems(List.of("servers", "diagnostics/repair", "overview"), "network"))
                 .isEmpty();
         for (Screen screen : Screen.toCheck()) {

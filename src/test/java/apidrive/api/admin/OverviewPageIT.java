@@ -194,6 +194,7 @@ class OverviewPageIT {
         browser.show("overview");
         browser.awaitText(HEALTHY);
 
+        browser.recordRequests();  // Chromium blocks only the requests that it records
         browser.driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of("*/api/*")));
         try {
             browser.awaitText("state unknown\nThe state of the drive is not known");

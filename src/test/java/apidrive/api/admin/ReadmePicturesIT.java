@@ -17,6 +17,7 @@ import apidrive.app.postgres.UnpackedPrograms;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -26,6 +27,7 @@ import org.openqa.selenium.OutputType;
  * Takes the two pictures of the README. When a page has changed, copy them from target/screenshots to
  * src/site/resources/images.
  */
+@Thorough
 class ReadmePicturesIT {
     private static final Map<String, Integer> FILES = Map.of("mara/Holiday in Lisbon.mp4", 6_300_000,
             "mara/Invoice December.pdf", 184_000, "mara/Slides for Monday.pptx", 2_120_000, "mara/Budget.xlsx", 48_000,

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import apidrive.app.TestNode;
 import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.awaitNotice("is forgotten");
     }
 
+    @Thorough
     @Test
     void many_servers_are_filtered_by_zone_and_state() {
         List<TestNode> more = IntStream.range(0, 5).mapToObj(i -> startAndJoin("quito")).toList();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.BsonSequence;
 import apidrive.common.wire.Chunk;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many chunks in one request. */
 class BatchTest {
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient caller;
 

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Random;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,19 +25,14 @@ class RawChunkTest {
     private static final String PATH = "/api/drive/chunk/" + CHUNK.id();
     private static final String TAG = "\"" + CHUNK.digest() + "\"";
 
+    @Shared
     private static TestNode node;
     private static TestClient caller;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         caller = TestClient.of(node);
         assertThat(caller.put("/api/drive/chunk", CHUNK.data()).status()).isEqualTo(200);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

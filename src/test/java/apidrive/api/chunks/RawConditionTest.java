@@ -3,7 +3,7 @@ package apidrive.api.chunks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.testing.Reply;
@@ -11,7 +11,7 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 
 class RawConditionTest {
-    @SharedNode
+    @Shared
     private static TestNode node;
 
     @Test

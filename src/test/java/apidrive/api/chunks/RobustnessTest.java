@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -26,7 +26,7 @@ class RobustnessTest {
         "/api/drive/batch/store", "/api/drive/batch/retrieve", "/api/drive/batch/renew"};
     private static final String[] TYPES = {"application/json", "application/bson", "text/json"};
 
-    @SharedNode
+    @Shared
     private static TestNode node;
 
     @Test

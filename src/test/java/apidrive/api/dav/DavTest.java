@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -45,7 +45,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 class DavTest {
     private static final int RACES = 15;
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static TestClient browser;

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.api.s3.TestS3;
+import apidrive.app.Shared;
+import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -25,13 +27,15 @@ class FileDatesTest {
     private static final String OLD = "2011-01-01T00:00:00Z";
     private static final String OLD_IN_HTTP = "Sat, 01 Jan 2011 00:00:00 GMT";
     private static final String SHA1_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
+    @Shared
+    private static TestNode node;
     private static TestS3 s3;
     private static TestClient files;
     private static TestClient dav;
 
     @BeforeAll
     static void start() {
-        s3 = TestS3.start();
+        s3 = TestS3.on(node, "alice");
         s3.client().createBucket(request -> request.bucket("all"));
         files = s3.person().under("/api/drive/files/alice/all/");
         dav = DavRequests.davClient(s3.person()).under("/dav/alice/all/");

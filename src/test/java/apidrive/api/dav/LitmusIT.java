@@ -8,20 +8,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 
 import apidrive.DocumentedCommands;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The WebDAV test program litmus against a node. */
 class LitmusIT {
+    @Shared
+    private static TestNode node;
+
     @Test
     void passes_all_of_litmus_without_a_warning(@TempDir Path logs) throws Exception {
-        try (TestNode node = TestNode.start()) {
-            String password = appPassword(invite(administrator(node), "ada"));
-            String out = DocumentedCommands.run(logs, "litmus -k " + node.uri("/dav/ada/") + " ada " + password);
+        String password = appPassword(invite(administrator(node), "ada"));
+        String out = DocumentedCommands.run(logs, "litmus -k " + node.uri("/dav/ada/") + " ada " + password);
 
-            assertThat(out).doesNotContain("WARNING", "SKIPPED", "FAIL")
-                    .contains(" 16 passed", " 13 passed", " 30 passed", " 41 passed", " 4 passed");
-        }
+        assertThat(out).doesNotContain("WARNING", "SKIPPED", "FAIL")
+                .contains(" 16 passed", " 13 passed", " 30 passed", " 41 passed", " 4 passed");
     }
 }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
@@ -33,7 +34,6 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BrowsingIT {
     @TempDir
     private static Path folder;
-    private static TestNode first;
+    @Shared
+    private static TestNetwork network;
     private static TestNode peer;
     private static TestClient admin;
     private static TestClient stranger;
@@ -50,20 +51,12 @@ class BrowsingIT {
     private static TestClient ben;
 
     @BeforeAll
-    static void start() throws IOException {
-        Path key = Files.writeString(folder.resolve("key"), "a key that both nodes of this test share");
-        first = TestNode.start(TestNetwork.closed(key));
-        peer = first.startPeer(Map.of());
+    static void invitePeople() {
+        peer = network.node(1);
         admin = administrator(peer);
         stranger = TestClient.of(peer);
         ada = invite(admin, "ada");
         ben = invite(admin, "ben");
-    }
-
-    @AfterAll
-    static void stop() {
-        peer.close();
-        first.close();
     }
 
     @Test
@@ -76,7 +69,7 @@ class BrowsingIT {
         share(ada, "ada/drop/", "With", "ben", "Rights", List.of("add"));
         share(ada, "ada/ended/", "With", "ben", "EndsAt", Instant.now().plusSeconds(600));
         share(ada, "ada/unlisted/", "Kind", "everybody");
-        first.database().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        network.directory().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         ada.ok("POST", FILES + "ada/old/?trash");
         ben.ok("POST", FILES + "ben/old/?trash");
 
@@ -108,9 +101,9 @@ class BrowsingIT {
     void a_file_that_cannot_be_read_aborts_the_zip() {
         ada.put(FILES + "ada/broken/a", random(300_000));
         ada.put(FILES + "ada/broken/b", random(4_321));
-        first.database().execute("UPDATE directory.content SET root = sha256('lost') WHERE size = 4321");
+        network.directory().execute("UPDATE directory.content SET root = sha256('lost') WHERE size = 4321");
 
-        for (TestNode node : List.of(first, peer)) {
+        for (TestNode node : List.of(network.node(0), peer)) {
             assertThatThrownBy(() -> ada.at(node).read(FILES + "ada/broken/?zip"))
                     .hasCauseInstanceOf(IOException.class);
         }
@@ -167,7 +160,7 @@ class BrowsingIT {
     void a_large_folder_fits_one_page_and_one_zip() throws IOException {
         String url = FILES + "ada/large/";
         ada.ok("PUT", url);
-        first.database().execute("""
+        network.directory().execute("""
                 INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, generate_series(1001, 2100) || '/', now()
                   FROM directory.entry WHERE key = 'large/'""");

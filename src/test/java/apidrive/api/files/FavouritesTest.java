@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class FavouritesTest {
     private static final String FAVOURITES = "/api/drive/favourites";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
 
     private final String name = "ada-" + UUID.randomUUID();

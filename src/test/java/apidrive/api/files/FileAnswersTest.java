@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
@@ -19,7 +19,7 @@ class FileAnswersTest {
     private static final byte[] DATA = {1, 2, 3};
     private static final String SECRET = "a-secret-that-is-long-enough-for-this-test-0";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient web;
 

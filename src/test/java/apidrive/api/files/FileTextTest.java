@@ -2,7 +2,7 @@ package apidrive.api.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.parser.text.TestDocuments;
 import apidrive.testing.TestAccounts;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class FileTextTest {
     private static final String SPACE = "text-reader/";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static TestClient owner;

@@ -7,8 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,16 +14,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.directory.connection.DirectoryState;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The older protocols and WebDAV at two nodes that share a directory. */
 class ProtocolsOnPeersIT {
@@ -33,25 +30,17 @@ class ProtocolsOnPeersIT {
     private static final List<String> FIELDS = List.of("Content-Type", "Content-Length", "Content-Range",
             "Content-Disposition", "ETag", "Last-Modified", "X-Colour", "X-Content-Type-Options");
 
-    @TempDir
-    private static Path folder;
+    @Shared
     private static TestNetwork network;
     private static TestNode node;
     private static TestClient near;
     private static TestClient far;
 
     @BeforeAll
-    static void start() throws Exception {
-        Path file = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        network = TestNetwork.start(2, TestNetwork.closed(file));
+    static void connect() {
         node = network.node(1);
         near = TestClient.of(network.node(0));
         far = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        network.close();
     }
 
     @Test
@@ -149,7 +138,7 @@ class ProtocolsOnPeersIT {
 
     @Test
     void each_protocol_reports_a_directory_outage_in_its_own_format() {
-        Map<String, String> settings = new HashMap<>(TestNetwork.closed(folder.resolve("key")));
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
         try (TestDatabase unusable = TestDatabase.forDirectory()) {
             unusable.execute("INSERT INTO directory.identity (id, encrypted_key) VALUES (gen_random_uuid(), '')");
             settings.putAll(unusable.directorySettings());

@@ -6,7 +6,9 @@ import static apidrive.testing.TestFiles.chunked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.app.SharedNode;
+import java.util.List;
+
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
@@ -19,11 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RefusedSmallUploadsTest {
     private static final String FILES = "/api/drive/files/";
     private static final byte[] ONE_CHUNK = chunked("refused").getBytes(UTF_8);
+    private static final String CHUNKS = "SELECT id FROM apidrive.chunk";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient ada;
     private static TestClient bob;
+
+    private final List<String> earlierChunks = node.database().texts(CHUNKS);
 
     @BeforeAll
     static void start() {
@@ -35,7 +40,7 @@ class RefusedSmallUploadsTest {
 
     @AfterEach
     void no_chunk_was_stored() {
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isZero();
+        assertThat(node.database().texts(CHUNKS)).isSubsetOf(earlierChunks);
     }
 
     @ParameterizedTest

@@ -8,13 +8,13 @@ import static apidrive.testing.TestFiles.share;
 import static apidrive.testing.TestFiles.waitForChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class SharedHistoryTest {
     private static final List<String> ALL_RIGHTS = List.of("read", "add", "change", "delete");
 
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static TestClient ada;
@@ -29,15 +30,9 @@ class SharedHistoryTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         admin = administrator(node);
         ada = invite(admin, "ada").under(FILES + "ada/");
         bob = invite(admin, "bob").under(FILES + "ada/");
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** What clients see when the rows of their space reach the limit. */
 @TestMethodOrder(MethodOrderer.MethodName.class)
+@Thorough
 class TooManyRowsTest {
     private static final String RELEASES =
             "SELECT (SELECT count(*) FROM directory.pending_release) + (SELECT count(*) FROM directory.released_pin)";

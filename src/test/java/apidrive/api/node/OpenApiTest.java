@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import apidrive.api.peer.PeerHandler;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** The OpenAPI description is valid, and matches the real routes and their answers. */
 class OpenApiTest {
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient caller;
 

@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.DocumentedCommands;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Digest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import apidrive.testing.Programs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores and reads objects with curl. */
 class CurlIT {
     private static final AtomicInteger TESTS = new AtomicInteger();
+    @Shared
     private static TestNode node;
 
     /** Differs between the tests, because an object keeps the name that its first upload gave it. */
@@ -30,16 +31,6 @@ class CurlIT {
 
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void start() {
-        node = TestNode.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
 
     @Test
     void uploads_resumes_a_download_and_saves_under_the_file_name() throws Exception {
@@ -106,8 +97,7 @@ class CurlIT {
     private String curl(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("curl", "--noproxy", "*"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).directory(folder.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process process = Programs.start(new ProcessBuilder(command).directory(folder.toFile()));
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         process.waitFor();
         return out;

@@ -16,12 +16,14 @@ import apidrive.app.launch.WarProcess;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a node with kill -9 while it frees a large deleted object, and restarts it on the same folder. */
+@Thorough
 class KilledFreeingIT {
     private static final long MIB = 1 << 20;
     private static final long SIZE = 96 * MIB;

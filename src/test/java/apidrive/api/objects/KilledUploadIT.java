@@ -16,11 +16,13 @@ import apidrive.app.launch.WarProcess;
 import apidrive.common.tree.TreeShape;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a node with kill -9 during an upload, and restarts it on the same folder. */
+@Thorough
 class KilledUploadIT {
     private static final long MIB = 1 << 20;
     // beyond one tree node and the last checkpoint

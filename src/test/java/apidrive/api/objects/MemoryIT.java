@@ -20,12 +20,15 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.app.launch.WarProcess;
 import apidrive.common.wire.Document;
+import apidrive.testing.Programs;
 import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 /** Streams objects larger than the node's heap, several at a time. */
+@Thorough
 class MemoryIT {
     /** The 24 MB that an idle node uses, plus 64 MB. */
     private static final String HEAP = "-Xmx88m";
@@ -33,10 +36,10 @@ class MemoryIT {
 
     @Test
     void streams_two_large_objects_through_a_small_heap() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP,
+        Process process = Programs.start(new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP,
                 WarProcess.OPTIMIZED, "-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path"),
-                "-Djava.util.logging.config.file=src/test/resources/logging.properties", SmallHeap.class.getName())
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+                "-Djava.util.logging.config.file=src/test/resources/logging.properties", SmallHeap.class.getName()));
         ExecutorService both = Executors.newFixedThreadPool(2);
         try (BufferedReader out = new BufferedReader(new InputStreamReader(process.getInputStream()))) {
             URI base = URI.create(out.readLine());

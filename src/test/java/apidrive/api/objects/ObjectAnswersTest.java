@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
@@ -22,7 +22,7 @@ class ObjectAnswersTest {
     private static final String OBJECT = "/api/drive/object";
     private static final String UPLOAD = "/api/drive/upload";
     private static final String[] TUS = {"Tus-Resumable", "1.0.0"};
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient web;
 

@@ -32,6 +32,7 @@ import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,6 +88,7 @@ class ObjectTest {
         assertThat(web.stream("POST", PATH, new ByteArrayInputStream(data)).document().text("Root")).contains(root);
     }
 
+    @Thorough
     @Test
     void reads_objects_at_the_capacity_of_one_tree_node() throws Exception {
         int capacity = (int) TreeShape.STANDARD.capacity(1);
@@ -109,6 +111,7 @@ class ObjectTest {
         }
     }
 
+    @Thorough
     @Test
     void serves_length_and_ranges_beyond_two_gib() throws Exception {
         byte[] leaf = TestFiles.random(65_536);

@@ -26,6 +26,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -225,6 +226,7 @@ class UploadTest {
         }
     }
 
+    @Thorough
     @Test
     void a_large_upload_has_the_same_root_after_a_restart() {
         long cut = TreeShape.STANDARD.capacity(1) + 1_000_077;

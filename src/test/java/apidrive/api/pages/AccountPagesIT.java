@@ -26,6 +26,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
@@ -325,6 +326,7 @@ class AccountPagesIT {
         browser.screenshot("account-storage-not-allowed");
     }
 
+    @Thorough
     @Test
     void after_a_reset_the_owner_keeps_one_link_and_removes_the_rest() {
         TestClient admin = administrator(node);
@@ -369,6 +371,7 @@ class AccountPagesIT {
         admin.ok("DELETE", "/api/admin/accounts/jonas");  // another test waits for the only invited person
     }
 
+    @Thorough
     @Test
     void a_stolen_app_password_is_suspended_and_an_account_is_locked() {
         TestClient admin = administrator(node);

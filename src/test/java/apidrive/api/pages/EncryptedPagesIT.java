@@ -55,6 +55,7 @@ class EncryptedPagesIT extends PageFixture {
 
     @Test
     void the_browser_and_the_command_line_read_what_the_other_wrote() throws IOException {
+        browser.recordRequests();
         TestClient mara = signInAsNew("mara", node.uri("/account/"));
         browser.click("Encrypt this space");
         browser.awaitText("lost forever");
@@ -148,6 +149,7 @@ class EncryptedPagesIT extends PageFixture {
 
     @Test
     void members_pass_the_key_on_and_notice_when_encryption_disappears() throws IOException {
+        browser.recordRequests();
         administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
         Computer jonas = member("jonas");
         String jonasPrint = fingerprint(jonas.ok(jonas.encryption(PASSWORD, "setup")));
@@ -163,7 +165,7 @@ class EncryptedPagesIT extends PageFixture {
         jonas.ok("mkdir", "drive:@family/Holidays");
         browser.choose("#upload-files", Files.writeString(folder.resolve("secret-stale.txt"), "secret-text"));
         browser.awaitText("Open this space in the sidebar");
-        assertThat(browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll())
+        assertThat(browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll()).isNotEmpty()
                 .noneMatch(entry -> entry.getMessage().contains("secret-stale"));
         browser.driver.navigate().refresh();
         browser.click("Choose a password");

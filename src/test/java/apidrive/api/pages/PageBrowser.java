@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.logging.Level;
 import java.util.stream.Collectors;
 
 import apidrive.common.job.Threads;
@@ -26,10 +25,6 @@ final class PageBrowser extends Browser {
     /** Downloads go to {@code downloads}. */
     PageBrowser(Path folder) {
         super(folder);
-    }
-
-    PageBrowser(Path folder, Level networkLog) {
-        super(folder, networkLog);
     }
 
     void type(String field, CharSequence... keys) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,22 +17,19 @@ abstract class PageFixture {
 
     @TempDir
     static Path folder;
+    @Shared
     static TestNode node;
     static PageBrowser browser;
 
     @BeforeAll
     static void start() {
         browser = new PageBrowser(folder);
-        node = TestNode.start();
     }
 
     @AfterAll
     static void stop() {
         if (browser != null) {
             browser.close();
-        }
-        if (node != null) {
-            node.close();
         }
     }
 

@@ -27,6 +27,7 @@ import org.openqa.selenium.Keys;
 class PageIT extends PageFixture {
     @Test
     void retrieves_a_stored_file_and_does_not_resend_existing_chunks() throws IOException {
+        browser.recordRequests();
         browser.clearLogsAndOpen(node.uri("/"));
         Path file = file("film.bin", 40_000_000, 1);
 

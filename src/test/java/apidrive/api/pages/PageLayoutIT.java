@@ -31,7 +31,7 @@ class PageLayoutIT extends PageFixture {
 
         try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
             browser.open(proxy.uri("/"));
-            Path film = file("Summer film 2026.mp4", 20_000_000, 1);
+            Path film = file("Summer film 2026.mp4", 2_000_000, 1);
             Path manifest = browser.put(film);
             browser.choose("#share-input",
                     file("Slides of the summer meeting, final version.pdf", 3_000_000, screen.hashCode()));

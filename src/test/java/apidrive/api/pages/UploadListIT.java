@@ -91,6 +91,7 @@ class UploadListIT extends PageFixture {
 
     @Test
     void the_chosen_end_date_is_sent_and_shown_after_a_reload() throws IOException {
+        browser.recordRequests();
         browser.clickOn("#days [value='7']");
         browser.choose("#share-input", file("week.bin", 1_000, 6));
         awaitUploads(1);

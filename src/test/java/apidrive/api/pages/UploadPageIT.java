@@ -139,6 +139,7 @@ class UploadPageIT {
 
     @Test
     void uploads_all_dropped_files_including_an_empty_one() {
+        browser.recordRequests();
         browser.driver.executeScript("const data = new DataTransfer();"
                 + "for (const name of ['one.txt', 'two.txt', 'three.txt', 'four.txt', 'empty.txt']) {"
                 + "  data.items.add(new File(name === 'empty.txt' ? [] : [name.repeat(1_000)], "

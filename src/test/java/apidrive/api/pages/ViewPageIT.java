@@ -49,6 +49,7 @@ class ViewPageIT extends PageFixture {
 
     @Test
     void video_plays_and_seeks_with_range_requests() {
+        browser.recordRequests();
         browser.clearLogsAndOpen(node.uri("/"));
         String root = put("Dolomites.webm", "video/webm", SampleFiles.film(browser, SECONDS, PADDING));
         view(root);
@@ -253,6 +254,7 @@ class ViewPageIT extends PageFixture {
     }
 
     private static void view(String root) {
+        browser.recordRequests();
         browser.clearLogsAndOpen(node.uri("/view/#" + root));
     }
 

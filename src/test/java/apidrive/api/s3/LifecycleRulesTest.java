@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.api.s3.format.S3Failure;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.MalformedXml;
@@ -34,7 +34,7 @@ class LifecycleRulesTest {
     private static final String A_DAY = "<Expiration><Days>1</Days></Expiration>";
     private static final String TAG = "<Tag><Key>a</Key><Value>b</Value></Tag>";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestS3 s3;
     private static S3Client owner;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Access keys that are limited to a bucket or a folder in it, or to reading or adding. */
 class LimitedKeysTest {
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestS3 s3;
     private static S3Client owner;

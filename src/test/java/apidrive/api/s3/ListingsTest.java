@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +22,7 @@ class ListingsTest {
     private static final List<String> KEYS = Stream.of("a", "a-1", "a-2", "a/b", "a/b-1", "a/b/c", "a/b/d", "a/b0",
             "a/c", "a0", "ab", "b/", "b/a", "b/b", "c/", "d//a", "d/a", "e/f/g/h", "x", "y-1", "z").sorted().toList();
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestS3 s3;
 

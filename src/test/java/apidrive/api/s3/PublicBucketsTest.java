@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.xml.XmlElement;
@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 class PublicBucketsTest {
     private static final String POLICY = "/api/admin/policy";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestS3 s3;
     private static TestS3 other;

@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
@@ -13,6 +14,7 @@ import apidrive.testing.TestClient;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -49,6 +51,7 @@ public final class TestS3 implements AutoCloseable {
     public static S3Client client(TestNode endpoint, AwsBasicCredentials key) {
         return S3Client.builder().endpointOverride(endpoint.uri("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
+                .httpClientBuilder(Apache5HttpClient.builder().connectionTimeout(MAX_WAIT).socketTimeout(MAX_WAIT))
                 .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())).build();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.http.auth.AuthHeaders;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a sync app asks before it lists files. */
 class SyncProtocolTest {
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static SyncApp ada;

@@ -27,6 +27,7 @@ import javax.net.ssl.SSLSocket;
 import apidrive.common.batch.FairQueue;
 import apidrive.common.tls.ServerCertificate;
 import apidrive.http.connection.SlowClientFilter;
+import apidrive.testing.Thorough;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
@@ -209,6 +210,7 @@ class TlsConnectionTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @CsvSource({"TLSv1.2, 10, true", "TLSv1.2, 500, false", "TLSv1.3, 500, false"})
     void refuses_a_session_with_hundreds_of_signature_algorithms(String version, int count, boolean isAnswered)

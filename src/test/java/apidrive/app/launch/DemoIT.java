@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import apidrive.app.postgres.UnpackedPrograms;
 import apidrive.testing.Browser;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class DemoIT {
         assertThat(processes()).as("left running").isEmpty();
     }
 
+    @Thorough
     @Test
     void a_killed_demo_keeps_its_data_but_no_processes() throws Exception {
         UnpackedPrograms.copyInto(folder.resolve("data"));

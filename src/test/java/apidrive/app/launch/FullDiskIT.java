@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with its embedded PostgreSQL on a small file system that really fills up. */
+@Thorough
 class FullDiskIT {
     private static final String FILES = "/api/drive/files/public/";
     private static final String SECRET = "0123456789abcdef".repeat(4);

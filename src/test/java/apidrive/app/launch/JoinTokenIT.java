@@ -15,6 +15,7 @@ import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ class JoinTokenIT {
     @TempDir
     private Path folder;
 
+    @Thorough
     @Test
     void a_node_joins_with_a_token_and_sees_all_folders() throws Exception {
         int port = Ports.next();

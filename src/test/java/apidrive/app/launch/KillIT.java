@@ -6,11 +6,13 @@ import java.net.URI;
 import java.nio.file.Path;
 
 import apidrive.testing.Rounds;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is killed with kill -9 while it stores, and started again on the same folder. */
+@Thorough
 class KillIT {
     private static final int ROUNDS = Rounds.of(2, 4);
     private static final int WRITES_PER_ROUND = 200;

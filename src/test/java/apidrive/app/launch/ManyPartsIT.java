@@ -21,6 +21,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** Completes an upload of 10,000 parts many times at once, on a node with a small heap. */
+@Thorough
 class ManyPartsIT {
     private static final int REQUESTS = 40;
     private static final Duration BLOCKED = Duration.ofSeconds(5);

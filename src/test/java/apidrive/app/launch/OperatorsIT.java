@@ -21,6 +21,7 @@ import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class OperatorsIT {
     @TempDir
     private Path folder;
 
+    @Thorough
     @Test
     void joins_servers_from_options_and_an_optional_file() throws Exception {
         try (TestNode one = TestNode.start(OWN_NETWORK); TestNode two = TestNode.start(OWN_NETWORK);
@@ -89,6 +91,7 @@ class OperatorsIT {
         }
     }
 
+    @Thorough
     @Test
     void stores_all_data_in_one_folder_and_reports_usage() throws Exception {
         Path data = folder.resolve("data");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL crashes and restarts while sixteen clients store chunks on its node. */
 class PostgresCrashIT {
-    private static final int ROUNDS = Rounds.of(2, 3);
+    private static final int ROUNDS = Rounds.of(1, 3);
     private static final int WRITES_PER_ROUND = 200;
 
     @TempDir

@@ -43,6 +43,7 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -157,6 +158,7 @@ class WorstTreeIT {
         assertThat(items.size()).isEqualTo(ITEMS);
     }
 
+    @Thorough
     @Test
     void the_feed_and_recent_files_of_a_recipient_of_many_shares_do_not_fill_the_heap() {
         assertThat(bob.get(RECENT).bytes().length).isBetween(PageLimit.ANSWER_BYTES / 4, MAX_PAGE_BYTES);
@@ -173,6 +175,7 @@ class WorstTreeIT {
         }
     }
 
+    @Thorough
     @Test
     void lists_without_pages_have_every_item() {
         String me = "/api/v1/me/";
@@ -237,6 +240,7 @@ class WorstTreeIT {
                 });
     }
 
+    @Thorough
     @Test
     void many_clients_that_never_read_do_not_fill_the_heap() throws IOException {
         List<String> requests = Stream.of("GET /api/drive/shares", "GET " + FILES + "ada/bkt/?recursive",
@@ -248,6 +252,7 @@ class WorstTreeIT {
                 .contains("HTTP/1.1 200", "HTTP/1.1 207");
     }
 
+    @Thorough
     @Test
     void hundreds_of_lists_that_wait_for_their_client_do_not_fill_the_heap() throws IOException {
         // Each file's part of the answer repeats these names.
@@ -260,6 +265,7 @@ class WorstTreeIT {
         assertThat(sendWithoutReading(Collections.nCopies(200, request))).contains("HTTP/1.1 207");
     }
 
+    @Thorough
     @Test
     void many_large_documents_of_s3_do_not_fill_the_heap() {
         byte[] parts = ("<a><Part>" + IntStream.range(0, 300_000).mapToObj(n -> "<a" + n + "/>").collect(joining()))
@@ -274,6 +280,7 @@ class WorstTreeIT {
         }
     }
 
+    @Thorough
     @Test
     void long_names_in_json_do_not_stay_in_the_heap() {
         for (int i = 0; i < 100; i++) {
@@ -282,6 +289,7 @@ class WorstTreeIT {
         }
     }
 
+    @Thorough
     @Test
     void headers_that_never_end_do_not_fill_the_heap() throws IOException {
         String start = "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
@@ -334,6 +342,7 @@ class WorstTreeIT {
                 .startsWith("HTTP/1.1 404").contains("text/html");
     }
 
+    @Thorough
     @Test
     void the_media_types_of_clients_do_not_stay_in_the_heap() throws Exception {
         long before = node.instances(JERSEY_CACHE_KEY);
@@ -347,6 +356,7 @@ class WorstTreeIT {
         assertThat(node.instances(JERSEY_CACHE_KEY)).isPositive().isLessThan(before + 15);
     }
 
+    @Thorough
     @Test
     void batches_that_never_end_do_not_fill_the_heap() throws IOException {
         sendAndPause(120, ("POST /api/drive/batch/store HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2000000\r\n"
@@ -364,6 +374,7 @@ class WorstTreeIT {
         assertThat(node.output()).doesNotContain("marked]", "`marked`");
     }
 
+    @Thorough
     @Test
     void many_large_selections_for_a_zip_file_do_not_fill_the_heap() {
         String names = IntStream.range(0, 110_000).mapToObj(n -> "\"" + n + "\"")
@@ -375,6 +386,7 @@ class WorstTreeIT {
                 : stranger.status("GET", FILES + PUBLIC_FOLDER + "?" + query))).isSubsetOf(200, 404, 413, 503);
     }
 
+    @Thorough
     @Test
     void paths_of_a_million_slashes_do_not_fill_the_heap() {
         assertThat(concurrently(12, number -> stranger.postJson(FILES + PUBLIC_FOLDER + "?zip",

@@ -39,6 +39,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.testing.Rounds;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -387,7 +388,7 @@ class PinsTest {
         Random random = new Random(11);
         List<UUID> objects = new ArrayList<>();
         Instant now = NOON;
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < Rounds.of(200, 400); i++) {
             now = now.plus(Duration.ofHours(random.nextInt(5)));
             Lease.Term term = MONTH.from(now);
             store.createPartitionsAhead(now);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Simulates small networks, each with its own seed; {@code -Dapidrive-test.seed=N} replays one. */
 class RandomRunsTest {
-    private static final int RUNS = Rounds.of(40, 200);
+    private static final int RUNS = Rounds.of(10, 200);
 
     @Test
     void the_network_converges_after_random_failures() {

@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.swim.SwimSettings;
+import apidrive.testing.Rounds;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +19,7 @@ class SimulationTest {
     private static final SwimSettings SETTINGS = SwimSettings.DEFAULT;
 
     @ParameterizedTest(name = "{0} nodes, seed {1}")
-    @CsvSource({"10, 1", "10, 2", "10, 3", "10, 4", "10, 5", "100, 1", "100, 2", "100, 3", "1000, 1"})
+    @CsvSource({"10, 1", "10, 2", "10, 3", "10, 4", "10, 5", "100, 1", "100, 2", "100, 3"})
     void all_nodes_detect_a_crash_in_logarithmic_time(int size, long seed) {
         SimNetwork network = SimNetwork.converged(size, seed, SETTINGS);
         network.run(3);
@@ -26,6 +28,12 @@ class SimulationTest {
 
         double allowed = 3 * Math.log(size) / Math.log(2);
         assertThat(network.until(() -> network.allSee(victim, ObservedState.DEAD), 2 * allowed)).isLessThan(allowed);
+    }
+
+    @Thorough
+    @Test
+    void a_thousand_nodes_detect_a_crash_in_logarithmic_time() {
+        all_nodes_detect_a_crash_in_logarithmic_time(1_000, 1);
     }
 
     @Test
@@ -72,10 +80,11 @@ class SimulationTest {
 
     @Test
     void a_split_network_converges_after_it_reconnects() {
-        SimNetwork network = SimNetwork.converged(60, 1, SETTINGS);
+        int half = Rounds.of(8, 30);
+        SimNetwork network = SimNetwork.converged(2 * half, 1, SETTINGS);
         network.connected = (from, to) -> from.number % 2 == to.number % 2;
         network.run(120);
-        assertThat(network.nodes).allSatisfy(node -> assertThat(node.table.count(ObservedState.DEAD)).isEqualTo(30));
+        assertThat(network.nodes).allSatisfy(node -> assertThat(node.table.count(ObservedState.DEAD)).isEqualTo(half));
 
         network.connected = (from, to) -> true;
         assertThat(network.until(network::isConverged, 200)).isLessThan(80);

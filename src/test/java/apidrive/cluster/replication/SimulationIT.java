@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import apidrive.testing.Rounds;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 2, unit = TimeUnit.HOURS)  // for apidrive-test.thorough
 class SimulationIT {
     private static final Logger PRODUCT = Logger.getLogger("apidrive");
-    private static final int RUNS = Rounds.of(100, 2_000);
+    private static final int RUNS = Rounds.of(25, 2_000);
     /** Seeds that once exposed a bug in the product or in the oracle. They run without objects. */
     private static final long[] ONCE_FAILED = {1_635, 2_573, 7_513, 11_754, 30_385, 50_563, 60_351, 60_939, 61_976,
             62_967, 63_390,
@@ -59,6 +60,7 @@ class SimulationIT {
                 .isGreaterThan(RUNS));
     }
 
+    @Thorough
     @Test
     void invariants_hold_for_seeds_that_once_failed() {
         assertThat(Stream.concat(LongStream.of(ONCE_FAILED).mapToObj(seed -> Simulation.run(seed, false, null)),

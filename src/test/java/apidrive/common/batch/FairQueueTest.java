@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 class FairQueueTest {
@@ -99,6 +100,7 @@ class FairQueueTest {
         assertThat(other.admitted()).isCompletedWithValue(true);
     }
 
+    @Thorough
     @Test
     void serves_a_long_queue_completely_and_in_order() {
         FairQueue single = new FairQueue(1, FairQueue.UNLIMITED);
@@ -127,6 +129,7 @@ class FairQueueTest {
         assertThat(cancelled).containsExactly("paused");
     }
 
+    @Thorough
     @Test
     void an_address_without_a_place_gets_one_from_the_address_with_the_most() {
         FairQueue full = new FairQueue(5, FairQueue.UNLIMITED);
@@ -147,6 +150,7 @@ class FairQueueTest {
         })).as("the next one is cancelled, because the first does not end").isTrue();
     }
 
+    @Thorough
     @Test
     void two_addresses_cannot_hold_an_office_to_one_place() {
         FairQueue full = new FairQueue(32, FairQueue.UNLIMITED);
@@ -174,6 +178,7 @@ class FairQueueTest {
         assertThat(enterAs(transfers, "ben", "office").admitted()).isCompletedWithValue(true);
     }
 
+    @Thorough
     @Test
     void requests_that_only_wait_give_their_places_to_starving_addresses() {
         for (String address : List.of("slow transfer", "computing", "queued", "slow document", "x", "y", "z")) {

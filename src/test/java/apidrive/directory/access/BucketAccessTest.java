@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class BucketAccessTest {
     private static final String FILES = "/api/drive/files/";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static Database database;
     private static BucketAccess access;

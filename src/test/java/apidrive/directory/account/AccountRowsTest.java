@@ -34,6 +34,7 @@ import apidrive.directory.store.StoragePolicies;
 import apidrive.directory.store.StoragePolicy;
 import apidrive.directory.sync.Favourites;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -184,6 +185,7 @@ class AccountRowsTest {
                 .contains(used, newest).doesNotContain(unused);
     }
 
+    @Thorough
     @Test
     void an_account_has_at_most_200_grants_to_all_applications() {
         Identity person = new Sessions(runner).find(signIn()).orElseThrow().identity();
@@ -199,6 +201,7 @@ class AccountRowsTest {
         assertThat(database.number("SELECT count(*) FROM directory.credential")).isEqualTo(200);
     }
 
+    @Thorough
     @Test
     void many_rewrites_of_a_large_application_must_wait_also_if_they_fail() {
         Applications applications = new Applications(Database.of(() -> {
@@ -225,6 +228,7 @@ class AccountRowsTest {
         assertThat(database.number("SELECT count(*) FROM directory.credential")).isOne();
     }
 
+    @Thorough
     @Test
     void registration_ends_at_100000_accounts_but_invitations_do_not() {
         database.execute("""
@@ -246,6 +250,7 @@ class AccountRowsTest {
                 .containsExactly(true, false);
     }
 
+    @Thorough
     @Test
     void keeping_very_many_suspended_things_delays_the_next_review() {
         database.execute("""

@@ -28,6 +28,7 @@ import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestThreads;
+import apidrive.testing.Thorough;
 import com.zaxxer.hikari.HikariDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,7 @@ class BusyPoolTest {
         database.close();
     }
 
+    @Thorough
     @Test
     void slow_jobs_leave_a_connection_to_requests() {
         List<CompletableFuture<Void>> jobs = occupy(new JobLock(directory, node).database());
@@ -104,6 +106,7 @@ class BusyPoolTest {
         assertThat(database.number("SELECT count FROM public.counter WHERE id = 1")).isEqualTo(writers.size());
     }
 
+    @Thorough
     @Test
     void slow_changes_of_several_addresses_leave_a_connection_and_then_commit_once() {
         Database changes = directory.database().forWorkload(Workload.LONG);
@@ -123,6 +126,7 @@ class BusyPoolTest {
         assertThat(database.number("SELECT count(*) FROM public.counter WHERE id = 3")).isEqualTo(writers.size());
     }
 
+    @Thorough
     @Test
     void the_waits_of_one_address_leave_a_permit_to_the_slow_change_of_another() {
         lockOnOtherNode(1, end);
@@ -138,6 +142,7 @@ class BusyPoolTest {
         assertThat(slow).succeedsWithin(MAX_WAIT);
     }
 
+    @Thorough
     @Test
     void a_job_with_a_further_limit_does_not_wait_for_a_lock_on_the_last_connection() {
         lockOnOtherNode(1, end);

@@ -61,6 +61,7 @@ import apidrive.directory.secret.TokenText;
 import apidrive.directory.share.Shares;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
+import apidrive.testing.Rounds;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -304,7 +305,7 @@ class HistoryTest {
     @Test
     void the_counters_equal_their_sums_after_any_operation() {
         Random random = new Random(1);
-        for (int step = 0; step < 400; step++) {
+        for (int step = 0; step < Rounds.of(200, 400); step++) {
             try {
                 changeAtRandom(random);
             } catch (ProblemException e) {

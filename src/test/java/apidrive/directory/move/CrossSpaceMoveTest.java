@@ -32,6 +32,7 @@ import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;
 import apidrive.testing.TestThreads;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +75,7 @@ class CrossSpaceMoveTest extends RowsOnly {
         assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
     }
 
+    @Thorough
     @Test
     void a_slow_move_gives_way_when_an_account_of_its_spaces_is_locked() {
         put(ada, "ada/a", 1);

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import apidrive.directory.CleanupTurns;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Trash;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 class TrashTest extends RowsOnly {
@@ -107,6 +108,7 @@ class TrashTest extends RowsOnly {
         assertThat(sizes(ada, "ada/elsewhere (2)")).containsExactly(1L);
     }
 
+    @Thorough
     @Test
     void a_group_that_ends_at_the_limit_of_one_call_is_complete() {
         put(ada, "ada/first", 1);

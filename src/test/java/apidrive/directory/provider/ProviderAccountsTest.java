@@ -46,6 +46,7 @@ import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.TokenText;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -502,6 +503,7 @@ class ProviderAccountsTest {
         assertThat(works(stolen)).isFalse();
     }
 
+    @Thorough
     @ParameterizedTest
     @CsvSource({"false,", "true, root", "true, thief"})
     void a_reset_ends_the_access_to_its_issuer_through_a_password_link(boolean isUnlinkedMeanwhile,
@@ -538,6 +540,7 @@ class ProviderAccountsTest {
         assertThat(accounts.get("wanda").hasPassword()).isFalse();
     }
 
+    @Thorough
     @Test
     void a_reset_ends_a_password_that_is_set_while_it_waits() {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
@@ -691,6 +694,7 @@ class ProviderAccountsTest {
         assertThat(works(administering)).isFalse();
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"leaves", "loses a group", "group is unmapped"})
     void taking_access_away_wins_a_deadlock(String change) throws SQLException {

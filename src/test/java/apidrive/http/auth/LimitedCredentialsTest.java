@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.Computer;
 import apidrive.common.wire.Document;
@@ -35,7 +35,7 @@ class LimitedCredentialsTest {
     private static final String CREDENTIALS = "/api/drive/account/credentials";
     private static final String HOME = FILES + "lim/";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static TestClient owner;

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -26,7 +26,7 @@ class ReusedIdentityTest {
     private static final String BUCKET = "reused";
     private static final String REVOKE = "DELETE FROM directory.credential";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestS3 s3;
 

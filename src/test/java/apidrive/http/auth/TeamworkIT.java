@@ -8,9 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -33,6 +31,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -44,7 +43,6 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Streams;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -77,43 +75,43 @@ class TeamworkIT {
     private final TreeMap<Instant, Map<String, String>> past = new TreeMap<>();
     private int step;
 
+    @Shared
+    private static TestNetwork network;
+
     @Test
-    void no_sequence_of_shares_moves_and_group_changes_gives_more_access(@TempDir Path folder) throws IOException {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        try (TestNetwork network = TestNetwork.start(2, TestNetwork.closed(key))) {
-            TestClient admin = administrator(network.node(1));
-            clients.put("admin", List.of(admin));
-            clients.put("outsider", List.of(TestClient.of(network.node(0)), TestClient.of(network.node(1))));
-            admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
-            for (String name : PEOPLE) {
-                TestClient person = invite(admin, name);
-                clients.put(name, List.of(person, person.at(network.node(0))));
-                fileClients.put(name, connect(name));
-            }
-            clients.put("clerk", List.of(invite(admin, "clerk")));
-            admin.ok("PUT", "/api/admin/accounts/team/members/clerk");
-            Stream.of("ada/bucket/", "ada/bucket/a", "ada/bucket/b").forEach(path -> {  // S3 needs a bucket
-                model.entries.put(path, path.endsWith("/") ? "" : "first bytes of " + path);
-                client("ada").write(FILES + path, model.entries.get(path));
-            });
-            List<Runnable> actions = List.of(this::add, this::add, this::add, this::change, this::read, this::move,
-                    this::move, this::delete, this::share, this::share, this::unshare, this::joinOrLeave,
-                    this::useOtherProtocols);
-            Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));
-            while (step < Rounds.of(200, 600) || Instant.now().isBefore(end)) {
-                do {
-                    step++;
-                    pick(actions).run();
-                    remember(network);
-                    LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
-                } while (step % AUDIT_EVERY != 0);
-                audit();
-            }
-            LoggerFactory.getLogger(getClass()).warn("seed={} steps={} requests={}", seed, step, outcomes);
-            assertThat(outcomes).containsKeys("Native allowed", "Native refused");
-            past.forEach((moment, entries) -> assertFiles("at=" + moment, entries));
-            past.descendingMap().forEach(this::rewind);
+    void no_sequence_of_shares_moves_and_group_changes_gives_more_access() {
+        TestClient admin = administrator(network.node(1));
+        clients.put("admin", List.of(admin));
+        clients.put("outsider", List.of(TestClient.of(network.node(0)), TestClient.of(network.node(1))));
+        admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+        for (String name : PEOPLE) {
+            TestClient person = invite(admin, name);
+            clients.put(name, List.of(person, person.at(network.node(0))));
+            fileClients.put(name, connect(name));
         }
+        clients.put("clerk", List.of(invite(admin, "clerk")));
+        admin.ok("PUT", "/api/admin/accounts/team/members/clerk");
+        Stream.of("ada/bucket/", "ada/bucket/a", "ada/bucket/b").forEach(path -> {  // S3 needs a bucket
+            model.entries.put(path, path.endsWith("/") ? "" : "first bytes of " + path);
+            client("ada").write(FILES + path, model.entries.get(path));
+        });
+        List<Runnable> actions = List.of(this::add, this::add, this::add, this::change, this::read, this::move,
+                this::move, this::delete, this::share, this::share, this::unshare, this::joinOrLeave,
+                this::useOtherProtocols);
+        Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));
+        while (step < Rounds.of(200, 600) || Instant.now().isBefore(end)) {
+            do {
+                step++;
+                pick(actions).run();
+                remember();
+                LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
+            } while (step % AUDIT_EVERY != 0);
+            audit();
+        }
+        LoggerFactory.getLogger(getClass()).warn("seed={} steps={} requests={}", seed, step, outcomes);
+        assertThat(outcomes).containsKeys("Native allowed", "Native refused");
+        past.forEach((moment, entries) -> assertFiles("at=" + moment, entries));
+        past.descendingMap().forEach(this::rewind);
     }
 
     /** Returns a person's clients for each protocol and node. None of them deletes for good. */
@@ -285,7 +283,7 @@ class TeamworkIT {
         links.removeIf(link -> !check(client(link).get(link + "?info"), link, share(link).isPresent()));
     }
 
-    private void remember(TestNetwork network) {
+    private void remember() {
         if (step % MOMENT_EVERY == 0) {
             Instant moment = Comparators.max(network.node(0).now(), network.node(1).now());
             await().until(() -> network.node(0).now().isAfter(moment) && network.node(1).now().isAfter(moment));

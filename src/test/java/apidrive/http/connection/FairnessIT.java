@@ -33,6 +33,7 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import apidrive.testing.TestThreads;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Eve sends many requests, and a lock in the database keeps them from ending. Other clients must get their answers
  * meanwhile, and Eve hers afterwards. X-Forwarded-For gives the clients their addresses.
  */
+@Thorough
 class FairnessIT {
     private static final String FROM = "X-Forwarded-For";
     private static final String OFFICE = "192.0.2.1";

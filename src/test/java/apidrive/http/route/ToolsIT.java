@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
+import apidrive.testing.Programs;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ToolsIT {
     private static final byte[] DATA = random(20_000_003);
     private static final String OUT = "out.bin";
+    @Shared
     private static TestNode node;
     private static String root;
 
@@ -41,17 +43,11 @@ class ToolsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        node = TestNode.start();
         TestClient web = TestClient.of(node);
         root = storeObject(web, DATA);
         for (Reply stored : List.of(web.post("/upload", DATA), web.put("/film.bin", DATA))) {
             assertThat(stored.status()).isEqualTo(200);
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     /** Returns the paths of the same file in each protocol. */
@@ -135,10 +131,9 @@ class ToolsIT {
         assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(bin -> Files.isExecutable(Path.of(bin, command[0]))),
                 command[0] + " is not installed");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().put("no_proxy", "*");
-        return builder.start();
+        return Programs.start(builder);
     }
 
     /** Runs a command that must succeed, and returns its output. */

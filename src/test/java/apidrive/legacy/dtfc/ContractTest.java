@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,18 +24,13 @@ class ContractTest {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String NOT_FOUND = "404 Not Found.\n";
     private static final String UNKNOWN = "0f".repeat(64);
+    @Shared
     private static TestNode node;
     private static TestClient web;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         web = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.TreeBuilder;
@@ -28,6 +29,9 @@ class DtfcLimitsTest {
     private static final String SLOW_PUT =
             "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\nExpect: 100-continue\r\n\r\n";
     private static final String BUSY = "Service Unavailable. Try again in 2 minutes.\n";
+
+    @Shared
+    private static TestNode shared;
 
     @Test
     void redirects_to_https_except_for_health_and_peers() throws Exception {
@@ -51,11 +55,9 @@ class DtfcLimitsTest {
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: localhost\r\n")).startsWith("HTTP/1.1 200 ");
             assertThat(web.get("/" + hash).status()).isEqualTo(200);
         }
-        try (TestNode node = TestNode.start()) {
-            String hash = put(TestClient.of(node), "/a.txt", bytes("a"));
-            assertThat(raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: files\r\n")).as("off by default")
-                    .startsWith("HTTP/1.1 200 ");
-        }
+        String hash = put(TestClient.of(shared), "/plain.txt", bytes("served without HTTPS"));
+        assertThat(raw(shared, "GET /" + hash + " HTTP/1.1\r\nHost: files\r\n")).as("off by default")
+                .startsWith("HTTP/1.1 200 ");
     }
 
     @Test
@@ -132,17 +134,15 @@ class DtfcLimitsTest {
 
     @Test
     void a_truncated_body_stores_no_file() throws Exception {
-        try (TestNode node = TestNode.start()) {
-            try (Socket cut = open(node, "PUT /cut.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
-                cut.shutdownOutput();
-                assertThat(new String(cut.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
-                        .startsWith("HTTP/1.1 500 ")
-                        .endsWith("\r\n\r\nInternal server error.\n");
-            }
-            assertThat(TestClient.of(node).get("/" + Sha512.of(bytes("12345"))).status()).isEqualTo(404);
-            assertThat(TestClient.of(node).put("/part.txt", bytes("x"), "Content-Range", "bytes 0-0/2").status())
-                    .isEqualTo(400);
+        try (Socket cut = open(shared, "PUT /cut.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
+            cut.shutdownOutput();
+            assertThat(new String(cut.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .startsWith("HTTP/1.1 500 ")
+                    .endsWith("\r\n\r\nInternal server error.\n");
         }
+        assertThat(TestClient.of(shared).get("/" + Sha512.of(bytes("12345"))).status()).isEqualTo(404);
+        assertThat(TestClient.of(shared).put("/part.txt", bytes("x"), "Content-Range", "bytes 0-0/2").status())
+                .isEqualTo(400);
     }
 
     @Test

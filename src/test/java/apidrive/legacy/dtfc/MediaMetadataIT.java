@@ -24,28 +24,23 @@ import javax.sound.sampled.AudioFormat;
 import javax.sound.sampled.AudioInputStream;
 import javax.sound.sampled.AudioSystem;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Reads the metadata of files, including malicious ones. */
 class MediaMetadataIT {
+    @Shared
     private static TestNode node;
     private static TestClient web;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         web = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

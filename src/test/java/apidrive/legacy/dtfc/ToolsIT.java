@@ -16,6 +16,7 @@ import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Programs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -157,10 +158,9 @@ class ToolsIT {
 
     /** Runs a command that must succeed, and returns its output. */
     private String run(String... command) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().put("no_proxy", "*");
-        Process process = builder.start();
+        Process process = Programs.start(builder);
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s: %s", String.join(" ", command), out).isZero();
         return out;

@@ -8,10 +8,10 @@ import java.io.ByteArrayInputStream;
 import java.util.Arrays;
 import java.util.Map;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,24 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApiServerTest {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String CATCH_ALL = "Invalid method or location.";
+    @Shared
     private static TestNode node;
     private static TestClient web;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         web = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
     void fetches_an_upload_by_its_sha_1(String prefix) {
-        for (int size : new int[] {0, 1, 200_000}) {
+        for (int size : new int[] {0, 1, 210_000}) {
             byte[] data = random(size);
             Reply stored = web.post(prefix + "/upload", data);
             assertThat(stored.status()).isEqualTo(200);
@@ -100,11 +95,11 @@ class ApiServerTest {
 
     @Test
     void a_range_of_a_fetch_is_honoured() {
-        byte[] data = random(70_000);
+        byte[] data = random(71_000);
         web.post("/upload", data);
         Reply part = web.get("/fetch/" + Sha1.of(data), "Range", "bytes=-5");
         assertThat(part.status()).isEqualTo(206);
-        assertThat(part.bytes()).isEqualTo(Arrays.copyOfRange(data, 69_995, 70_000));
+        assertThat(part.bytes()).isEqualTo(Arrays.copyOfRange(data, 70_995, 71_000));
     }
 
     @ParameterizedTest

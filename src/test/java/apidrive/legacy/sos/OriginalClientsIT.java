@@ -13,6 +13,7 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,7 @@ class OriginalClientsIT {
     }
 
     /** Millions of ids are too slow to insert here; ops/bench/run checks that they do not slow requests down. */
+    @Thorough
     @Test
     void works_with_a_hundred_thousand_ids() throws Exception {
         try (TestNode node = TestNode.start()) {

@@ -40,6 +40,7 @@ import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -381,6 +382,7 @@ class DeletedDataTest {
         }
     }
 
+    @Thorough
     @Test
     void the_running_uploads_of_an_account_share_its_quota() throws Exception {
         CompletableFuture<Void> end = new CompletableFuture<>();

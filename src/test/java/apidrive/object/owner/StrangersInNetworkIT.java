@@ -17,6 +17,7 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class StrangersInNetworkIT {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"ada/", "public/"})
     void an_upload_on_another_node_counts_until_that_node_stops(String space) throws IOException {

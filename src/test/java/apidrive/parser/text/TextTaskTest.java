@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Random;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class TextTaskTest extends TextFixture {
         assertRefused(PDF, pdf("", " "), "scan");
     }
 
+    @Thorough
     @Test
     void refuses_a_pdf_bomb_and_reads_the_next_file() throws IOException {
         assertRefused(PDF, TestDocuments.pdfBomb(), "too much");

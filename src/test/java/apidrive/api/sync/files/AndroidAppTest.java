@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.api.sync.login.LoginFlow;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
@@ -29,7 +29,7 @@ class AndroidAppTest {
     private static final String OF_CHUNKS = "d:getcontenttype d:resourcetype d:getcontentlength";
     private static final byte[] PHOTO = Pictures.of("jpeg", 300, 200);
 
-    @SharedNode
+    @Shared
     private static TestNode node;
 
     private final SyncApp person = SyncApp.invite(TestAccounts.administrator(node), "android");

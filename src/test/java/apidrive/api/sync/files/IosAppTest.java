@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.api.sync.login.LoginFlow;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
@@ -31,7 +31,7 @@ class IosAppTest {
             .replace("</d:prop>", "<share-permissions xmlns='http://open-cloud-mesh.org/ns'/></d:prop>");
     private static final byte[] PHOTO = Pictures.of("jpeg", 300, 200);
 
-    @SharedNode
+    @Shared
     private static TestNode node;
 
     private final SyncApp person = SyncApp.invite(TestAccounts.administrator(node), "ios");

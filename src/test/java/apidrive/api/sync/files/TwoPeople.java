@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
@@ -21,7 +21,7 @@ abstract class TwoPeople {
     static final String NAMESPACES =
             "xmlns:d='DAV:' xmlns:oc='http://owncloud.org/ns' xmlns:nc='http://nextcloud.org/ns'";
 
-    @SharedNode
+    @Shared
     static TestNode node;
     static TestClient admin;
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UploadRoutesTest {
     private static final String SHA1_OF_ABC = "SHA1:a9993e364706816aba3e25717850c26c9cd0d89d";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient admin;
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.app.SharedNode;
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -30,7 +30,7 @@ class ShareRoutesTest {
     private static final String DATA = "/ocs/data/";
     private static final String LIST = DATA + "element/";
 
-    @SharedNode
+    @Shared
     private static TestNode node;
     private static TestClient admin;
     private static SyncApp ada;

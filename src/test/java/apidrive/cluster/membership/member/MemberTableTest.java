@@ -15,6 +15,7 @@ import apidrive.cluster.membership.MemberScale;
 import apidrive.cluster.membership.SimKeys;
 import apidrive.cluster.membership.SimNode;
 import apidrive.common.wire.NodeId;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 class MemberTableTest {
@@ -291,6 +292,7 @@ class MemberTableTest {
         assertThat(table.digests()).isEqualTo(other.digests());
     }
 
+    @Thorough
     @Test
     void a_member_costs_under_300_heap_and_120_transfer_bytes() {
         long before = MemberScale.heap();

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +34,7 @@ class OAuthTest {
     private static final String TOKEN = "POST /oauth2/token/";
     private static final String REGISTER = "POST /oauth2/applications/register/";
 
+    @Shared
     private static TestNode node;
     private static TestClient stranger;
     private static TestClient admin;
@@ -45,17 +46,11 @@ class OAuthTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         stranger = TestClient.of(node);
         admin = administrator(node);
         maker = createUser(admin, "maker");
         ada = createUser(admin, "ada");
         expect(admin, 200, "PATCH /api/auth/user/ada", "is_admin", "true");
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @BeforeEach
