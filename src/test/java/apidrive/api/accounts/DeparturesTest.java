@@ -214,6 +214,7 @@ class DeparturesTest {
 
     @Test
     void the_last_administrator_stays_and_the_successor_must_be_another_person() {
+        node.database().execute("UPDATE directory.account SET is_administrator = false");  // those of other tests
         tom.browser().write(files + "plan", "text");
         createGroup(admin, team);
         assertThat(List.of(tom.name(), team)).allMatch(name ->

@@ -140,6 +140,7 @@ class AdminAnswersTest {
         done(done, admin.json("POST", "network/join", "Urls", List.of(node.uri("").toString(), "http://127.0.0.1:1")));
         done(done, admin.json("PUT", "network/state", "State", "read-only"));
         assertThat(admin.get("node").document().text("State")).contains("read-only");
+        admin.ok("PUT", "network/state", "State", "active");
         done(done, admin.delete("network/servers/" + dead.id()));
         done(done, admin.post("join-tokens"));
         done(done, admin.get("master-key"));

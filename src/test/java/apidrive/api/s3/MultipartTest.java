@@ -141,11 +141,11 @@ class MultipartTest {
 
     @Test
     void the_completion_stores_only_one_chunk() {
-        List<String> pins = network.directory()
-                .texts("SELECT quote_literal(content) FROM directory.content WHERE multipart_tag ~ '-2'");
+        String pinOfLargeFile = network.directory()
+                .texts("SELECT content FROM directory.content WHERE multipart_tag ~ '-2' ORDER BY stored_at").get(0);
 
         assertThat(s3.node().database()
-                .number("SELECT count(*) FROM apidrive.pin WHERE pin IN (" + String.join(",", pins) + ")")).isOne();
+                .number("SELECT count(*) FROM apidrive.pin WHERE pin = ?::uuid", pinOfLargeFile)).isOne();
     }
 
     @Test

@@ -6,29 +6,30 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import javax.management.ObjectName;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class QuickCompilerTest {
-    @AfterEach
-    void clear() throws Exception {
-        diagnose("compilerDirectivesClear");
-    }
-
     @Test
     void leaves_all_but_digests_to_the_quick_compiler(@TempDir Path folder) throws Exception {
-        assertThat(diagnose("compilerDirectivesPrint")).doesNotContain("sun/security");
-        QuickCompiler.use(folder);
+        String before = diagnose("compilerDirectivesPrint");  // the JVM of the tests has directives of its own
 
-        assertThat(diagnose("compilerDirectivesPrint")).contains("sun/security/provider", "Exclude:true");
+        QuickCompiler.use(folder);
+        String added = diagnose("compilerDirectivesPrint").replace(before, "");
+        diagnose("compilerDirectivesRemove");
+        diagnose("compilerDirectivesRemove");
+
+        assertThat(added).contains("sun/security/provider", "Exclude:true");
+        assertThat(diagnose("compilerDirectivesPrint")).isEqualTo(before);
     }
 
     @Test
     void does_nothing_if_the_folder_is_missing(@TempDir Path folder) throws Exception {
+        String before = diagnose("compilerDirectivesPrint");
+
         QuickCompiler.use(folder.resolve("missing"));
 
-        assertThat(diagnose("compilerDirectivesPrint")).doesNotContain("sun/security");
+        assertThat(diagnose("compilerDirectivesPrint")).isEqualTo(before);
     }
 
     private static String diagnose(String command) throws Exception {

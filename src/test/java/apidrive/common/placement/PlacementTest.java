@@ -17,19 +17,21 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
+import apidrive.testing.Rounds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementTest {
+    private static final int SEEDS = Rounds.of(1, 5);
     private static final int CHUNKS = 100_000;
     private static final int COPIES = 3;
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 8, 10, 12})
     void shares_are_within_a_tenth_of_the_weights(int count) {
-        for (int seed = 0; seed < 5; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             assertShares(servers(count, 1, seed), 1.0 / count);
         }
     }
@@ -37,7 +39,7 @@ class PlacementTest {
     @ParameterizedTest
     @CsvSource({"6, 3", "9, 3", "8, 4"})
     void shares_are_even_across_equal_zones(int count, int zones) {
-        for (int seed = 0; seed < 5; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             assertShares(servers(count, zones, seed), 1.0 / count);
         }
     }
@@ -55,7 +57,7 @@ class PlacementTest {
     @ParameterizedTest
     @CsvSource({"3, 1", "5, 1", "5, 3", "9, 3", "12, 1"})
     void one_more_server_moves_hardly_more_than_its_share(int count, int zones) {
-        for (int seed = 0; seed < 5; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             List<Placement.Server> servers = servers(count + 1, zones, seed);
             Placement before = Placement.of(Placement.DEFAULT_BITS, servers.subList(0, count));
             Placement after = Placement.of(Placement.DEFAULT_BITS, servers);
