@@ -31,7 +31,7 @@ import org.openqa.selenium.Keys;
 
 /**
  * Measures the Files page in Chromium, and prints a table. No build runs it by itself:
- * {@code mvn test -Dtest=FilesPageSpeed}.
+ * {@code mvn test -Dtest=FilesPageSpeed -Djava.of.tests= -Dmaven.test.redirectTestOutputToFile=false}.
  */
 class FilesPageSpeed {
     private static final int LISTED_FILES = 10_000;
