@@ -39,7 +39,7 @@ class InlineFilesTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
+        node = TestNode.start(Map.of("restore-window", "P2D"));  // or a job would change what a test counts
         admin = administrator(node);
         ada = invite(admin, "ada");
     }
