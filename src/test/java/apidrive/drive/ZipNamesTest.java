@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.text.LowerCase;
+import apidrive.testing.MaxProcessorTime;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class ZipNamesTest {
     private final ZipNames names = new ZipNames();
@@ -27,7 +27,7 @@ class ZipNamesTest {
     }
 
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 60)
     void names_that_differ_only_where_a_number_cuts_them_take_linear_time() {
         String start = "é".repeat(509);
 

@@ -7,12 +7,12 @@ import java.util.Collections;
 import java.util.Map;
 
 import apidrive.api.s3.request.PostPolicy;
+import apidrive.testing.MaxProcessorTime;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class PostPolicyTest {
     @Test
-    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 10)
     void many_conditions_on_many_media_types_cost_little() {
         PostPolicy policy = new PostPolicy(Instant.MAX,
                 Collections.nCopies(50_000, new PostPolicy.Condition("content-type", true, "image/")), 0, 1);

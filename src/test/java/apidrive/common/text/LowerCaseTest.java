@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
+import apidrive.testing.MaxProcessorTime;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +19,7 @@ class LowerCaseTest {
 
     @ParameterizedTest
     @CsvSource({"Σ, σ", "İ, i\u0307"})
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 30)
     void converts_a_million_of_the_letters_that_are_slow_in_java(String upper, String lower) {
         assertThat(LowerCase.of(upper.repeat(1_000_000))).isEqualTo(lower.repeat(1_000_000));
     }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 
+import apidrive.testing.MaxProcessorTime;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class CommonPasswordsTest {
     @Test
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 30)
     void a_huge_name_does_not_hold_up_the_check() {
         List<String> known = List.of("aΣ" + "1".repeat(500_000) + "Σ", "kwyjibozlotnik");
 

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 
 import apidrive.common.tree.Label;
+import apidrive.testing.MaxProcessorTime;
 import org.apache.tika.utils.XMLReaderUtils;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class MediaTypesTest {
     @Test
@@ -21,7 +21,7 @@ class MediaTypesTest {
     }
 
     @Test
-    @Timeout(30)
+    @MaxProcessorTime(seconds = 30)
     void takes_little_time_for_a_large_dtd() {
         String attributes = IntStream.range(0, 5_000).mapToObj(number -> " a" + number + " ID ''").collect(joining());
         byte[] xml = ("<?xml version='1.0'?><!DOCTYPE a [<!ENTITY % p \"<!ATTLIST a" + attributes + ">\">"

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.testing.MaxProcessorTime;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class FormTest {
     private static final String MULTIPART = "multipart/form-data; boundary=edge";
@@ -113,7 +113,7 @@ class FormTest {
     }
 
     @Test
-    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 10)
     void form_feeds_in_the_variant_are_no_line_breaks_and_cost_little() throws IOException {
         String body = "B\nContent-Disposition:" + "name=a\f\f".repeat(170) + "\f".repeat(2_700);
 
@@ -133,7 +133,7 @@ class FormTest {
     }
 
     @Test
-    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 10)
     void headers_that_are_slow_to_convert_to_lower_case_cost_little() throws IOException {
         String slow = new String(("aΣ" + "1".repeat(8_000) + "Σ").getBytes(UTF_8), ISO_8859_1);
         String part = FIELD.replaceFirst("\n",

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 
 import apidrive.common.config.NodeConfig;
+import apidrive.testing.MaxProcessorTime;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class CopyRulesTest {
     @Test
-    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 10)
     void a_pattern_with_many_stars_costs_little() {
         CopyRules rules = new CopyRules(List.of(new NodeConfig.CopyRule("*-*-*-*-*-*.log", 1)));
 

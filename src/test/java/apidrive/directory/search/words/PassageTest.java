@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
+import apidrive.testing.MaxProcessorTime;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,7 +50,7 @@ class PassageTest {
     }
 
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @MaxProcessorTime(seconds = 20)
     void many_spellings_of_a_word_take_no_longer_than_one() {
         String spellings = Stream.of("oOöÖòÒóÓôÔ".split(""))
                 .flatMap(letter -> Stream.of(".,;:!+=#".split("")).map(letter::concat)).collect(joining(" "));
