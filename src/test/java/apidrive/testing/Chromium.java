@@ -36,6 +36,7 @@ final class Chromium {
         logs.enable(LogType.PERFORMANCE, Level.ALL);
         ChromeOptions options = new ChromeOptions();
         options.setBinary(PROGRAM);
+        options.setScriptTimeout(HangGuard.MAX_WAIT);
         options.setCapability("goog:loggingPrefs", logs);
         options.addArguments("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
