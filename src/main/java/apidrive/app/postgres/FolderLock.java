@@ -33,7 +33,7 @@ public final class FolderLock implements AutoCloseable {
             Folders.create(folder);
             FileChannel channel =
                     FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (awaitLock(channel)) {
+            if (Threads.await(MAX_WAIT, POLL_INTERVAL, () -> tryLock(channel))) {
                 return new FolderLock(folder, channel);
             }
             channel.close();
@@ -72,15 +72,6 @@ public final class FolderLock implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static boolean awaitLock(FileChannel channel) throws IOException {
-        for (long retries = MAX_WAIT.dividedBy(POLL_INTERVAL); !tryLock(channel); retries--) {
-            if (retries == 0 || !Threads.sleep(POLL_INTERVAL)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {
