@@ -1,6 +1,7 @@
 package apidrive.app.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -36,6 +37,9 @@ class EmbeddedDiskIT {
     private static final String ADD_NOISE = """
             CREATE TABLE directory.noise AS SELECT sha512(i::text::bytea) FROM generate_series(1, 40000) AS i;
             GRANT SELECT ON directory.noise TO PUBLIC""";
+    /** Autovacuum would return the space of deleted dumps to the database's disk, which is not the small one. */
+    private static final String DISABLE_AUTOVACUUM =
+            "ALTER TABLE apidrive.directory_dump_part SET (autovacuum_enabled = false)";
 
     @TempDir
     private Path folder;
@@ -64,6 +68,7 @@ class EmbeddedDiskIT {
         LocalDumps local = new LocalDumps(runner, disk);
         DumpWriter writer = new DumpWriter(runner, MASTER, local);
         database.execute(ADD_NOISE);
+        database.execute(DISABLE_AUTOVACUUM);
         SignedDump first = writer.dumpIfChanged();
         database.execute("DELETE FROM directory.noise WHERE get_byte(sha512, 0) < 128");
         resize(FULL_MIB);
@@ -72,7 +77,8 @@ class EmbeddedDiskIT {
         assertThat(local.list().dumps()).containsEntry(first, true);
 
         database.execute("DELETE FROM apidrive.directory_dump");
-        await().ignoreExceptions().until(() -> writer.dumpIfChanged().size() < first.size());
+        await().untilAsserted(() -> assertThatCode(writer::dumpIfChanged).doesNotThrowAnyException());
+        assertThat(writer.dumpIfChanged().size()).isLessThan(first.size());
         assertThat(database.number("SELECT pg_table_size('apidrive.directory_dump_part')"))
                 .isLessThan(first.size() * 5 / 4);
     }
