@@ -400,7 +400,7 @@ class GroupsTest {
 
         admin.delete(member(editor).replace(team, "empty")).is(204);
 
-        assertThat(node.directory().number(origins)).isEqualTo(before);
+        assertThat(node.directory().number(origins)).isLessThanOrEqualTo(before);
     }
 
     @Thorough

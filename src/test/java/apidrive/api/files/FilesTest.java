@@ -222,10 +222,10 @@ class FilesTest {
     @Test
     void a_copy_shares_the_bytes_and_outlives_the_original() {
         put("copied/a/b", ONE);
-        long contents = node.database().number("SELECT count(*) FROM directory.content");
+        List<String> contents = node.database().texts("SELECT content FROM directory.content");
         assertThat(call("POST", "copied/?copy=twice/").status()).isEqualTo(200);
         assertThat(call("POST", "copied/a/b?copy=twice/").status()).isEqualTo(200);
-        assertThat(node.database().number("SELECT count(*) FROM directory.content")).isEqualTo(contents);
+        assertThat(node.database().texts("SELECT content FROM directory.content")).isSubsetOf(contents);
 
         assertThat(call("DELETE", "copied/?recursive").status()).isEqualTo(204);
         Awaitility.await().until(() -> node.database()

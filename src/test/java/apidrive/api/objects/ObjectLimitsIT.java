@@ -164,15 +164,6 @@ class ObjectLimitsIT {
         }
     }
 
-    @Test
-    void refuses_a_multipart_form() {
-        try (TestNode node = TestNode.start()) {
-            assertThat(TestClient.of(node)
-                    .post(PATH, new byte[3], "Content-Type", "multipart/form-data; boundary=x").problem())
-                    .isEqualTo("unsupported-media-type");
-        }
-    }
-
     /** Whether the number does not change for a second. */
     private static boolean isStable(AtomicLong number) throws InterruptedException {
         long before = number.get();

@@ -350,8 +350,14 @@ class ObjectTest {
     }
 
     @Test
+    void refuses_a_multipart_form() {
+        assertThat(web.post(PATH, new byte[3], "Content-Type", "multipart/form-data; boundary=x").problem())
+                .isEqualTo("unsupported-media-type");
+    }
+
+    @Test
     void an_aborted_upload_creates_no_object() throws Exception {
-        long before = node.database().number("SELECT count(*) FROM apidrive.object");
+        List<String> before = node.database().texts("SELECT root FROM apidrive.object");
         try (Socket socket = new Socket("127.0.0.1", web.uri("/").getPort())) {
             OutputStream out = socket.getOutputStream();
             out.write(("PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n")
@@ -361,7 +367,7 @@ class ObjectTest {
         }
 
         assertThat(web.get(PATH + "/" + root).bytes()).isEqualTo(DATA);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.object")).isEqualTo(before);
+        assertThat(node.database().texts("SELECT root FROM apidrive.object")).isSubsetOf(before);
         Awaitility.await().untilAsserted(() -> assertThat(web.metric("apidrive_object_uploads ")).isZero());
     }
 

@@ -54,7 +54,7 @@ class ObjectsTest {
 
     private final String bucket = fixture.newBucket();
     private final String folder = FILES + "alice/" + bucket + "/";
-    private final long contentsBefore = contents();
+    private final List<String> contentsBefore = contents();
 
     @BeforeAll
     static void start() {
@@ -133,10 +133,10 @@ class ObjectsTest {
     void without_versioning_overwritten_and_deleted_bytes_are_freed() {
         put("a", "one");
         put("a", "two");
-        assertThat(contents()).isEqualTo(contentsBefore + 1);
+        assertThat(newContents()).hasSize(1);
 
         delete("a", null);
-        assertThat(contents()).isEqualTo(contentsBefore);
+        assertThat(newContents()).isEmpty();
     }
 
     @Test
@@ -154,7 +154,7 @@ class ObjectsTest {
         s3.copyObject(r -> copy(r, "b", "b").metadataDirective("REPLACE").metadata(Map.of("new", "2")));
         assertThat(status(() -> s3.copyObject(r -> copy(r, "a", "b").ifNoneMatch("*")))).isEqualTo(412);
         assertThat(status(() -> s3.copyObject(r -> copy(r, "a", "c").copySourceIfMatch("other")))).isEqualTo(412);
-        assertThat(contents()).isEqualTo(contentsBefore + 1);
+        assertThat(newContents()).hasSize(1);
         delete("a", null);
 
         assertThat(get("b")).isEqualTo("one");
@@ -319,7 +319,7 @@ class ObjectsTest {
         assertThat(alice.status("DELETE", folder + "dir/")).isEqualTo(409);
         put("dir/", "");
         assertThat(alice.status("DELETE", folder + "dir/")).isEqualTo(204);
-        assertThat(contents()).isEqualTo(contentsBefore);
+        assertThat(newContents()).isEmpty();
     }
 
     @Test
@@ -405,7 +405,7 @@ class ObjectsTest {
         put("a", "three");
 
         assertThat(versions()).containsExactly("null", kept);
-        assertThat(contents()).as("with one in the history").isEqualTo(contentsBefore + 3);
+        assertThat(newContents()).as("with one in the history").hasSize(3);
     }
 
     @Test
@@ -499,8 +499,13 @@ class ObjectsTest {
                         page.deleteMarkers().stream().map(DeleteMarkerEntry::versionId))).toList();
     }
 
-    private static long contents() {
-        return fixture.node().database().number("SELECT count(*) FROM directory.content");
+    /** Returns the contents that this test has added. Those of earlier tests may be freed at any time. */
+    private List<String> newContents() {
+        return contents().stream().filter(content -> !contentsBefore.contains(content)).toList();
+    }
+
+    private static List<String> contents() {
+        return fixture.node().database().texts("SELECT content FROM directory.content");
     }
 
     private static int status(Runnable request) {
