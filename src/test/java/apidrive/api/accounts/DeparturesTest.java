@@ -180,6 +180,7 @@ class DeparturesTest {
     @Test
     void deleting_the_files_frees_the_name_and_all_contents() {
         admin.ok("PUT", "/api/admin/spaces/" + tom.name(), "Quota", 1_000_000);
+        ada.browser().write(FILES + ada.name() + "/notes", "kept");
         List<String> contents = node.database().texts("SELECT content FROM directory.content");
         List.of("a", "b/c", "old").forEach(path -> tom.browser().write(files + path, path));
         tom.browser().ok("POST", files + "old?trash");
@@ -190,6 +191,7 @@ class DeparturesTest {
         stranger.get(link + "/a").is(404);
         await().until(() -> leave("Files", "delete").is(200).text().contains("true"));
         assertThat(node.database().texts("SELECT content FROM directory.content")).isSubsetOf(contents);
+        assertThat(ada.browser().read(FILES + ada.name() + "/notes")).isEqualTo("kept");
         admin.ok("POST", "/api/admin/accounts", "Name", tom.name());
     }
 

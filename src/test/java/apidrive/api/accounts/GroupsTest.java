@@ -391,16 +391,18 @@ class GroupsTest {
 
     @Test
     void leaving_one_group_adds_no_origins_in_another() {
-        String origins = "SELECT count(*) FROM directory.origin WHERE kind = 'share'";
+        String origins = """
+                SELECT count(*) FROM directory.origin
+                 WHERE kind = 'share' AND space = (SELECT space FROM directory.space WHERE name = ?)""";
         createLink(editor.browser(), team + "/plan");
         manager.browser().delete(member(editor)).is(204);
         setSponsors(editor, 3);
         createGroup(admin, "empty", editor.name() + ":editor");
-        long before = node.directory().number(origins);
+        long before = node.directory().number(origins, team);
 
         admin.delete(member(editor).replace(team, "empty")).is(204);
 
-        assertThat(node.directory().number(origins)).isLessThanOrEqualTo(before);
+        assertThat(node.directory().number(origins, team)).isPositive().isEqualTo(before);
     }
 
     @Thorough
