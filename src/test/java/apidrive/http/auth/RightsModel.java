@@ -59,10 +59,13 @@ final class RightsModel {
                 to + share.path().substring(from.length()), share.subject(), share.rights(), share.creator()));
     }
 
-    /** Before a move to another space: the mover becomes the creator of the shares that it could create there. */
+    /**
+     * Before a move to another space: the mover becomes the creator of the shares that it could create in both spaces.
+     * The others end or are suspended, so they give no access.
+     */
     void passShares(String mover, String from, String to) {
         shares.removeIf(share -> contains(from, share.path())
-                && (!owns(mover, to) || to.startsWith(share.subject() + "/")));
+                && (!owns(mover, from) || !owns(mover, to) || to.startsWith(share.subject() + "/")));
         shares.replaceAll(share -> !contains(from, share.path()) ? share
                 : new Share(share.id(), share.path(), share.subject(), share.rights(), mover));
     }
