@@ -45,7 +45,7 @@ GRANT SELECT ON directory.placement, directory.searchable_space TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.rewind, directory.rewind_step TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.bucket_name, directory.open_bucket, directory.bucket_grant,
       directory.object_acl, directory.access_control TO "${runner}";
-GRANT SELECT ON directory.grant_in_force TO "${runner}";
+GRANT SELECT ON directory.grant_in_force, directory.right_in_force TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.webhook TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.lifecycle TO "${runner}";
 GRANT SELECT, INSERT ON directory.lifecycle_rule TO "${runner}";
@@ -71,7 +71,7 @@ GRANT SELECT, INSERT, DELETE ON directory.favourite, directory.thumbnail TO "${r
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.store, directory.storage_policy, directory.piece_set,
       directory.piece, directory.piece_deletion TO "${runner}";
 
-GRANT SELECT, INSERT, UPDATE, DELETE ON directory.origin, directory.exposure TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.origin, directory.link_stop TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.copy_report, directory.weak_pin TO "${runner}";
 GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";

@@ -56,14 +56,16 @@ import apidrive.directory.log.RecentFiles;
 import apidrive.directory.mail.MailStatus;
 import apidrive.directory.mail.PasswordMail;
 import apidrive.directory.news.Notifications;
-import apidrive.directory.origin.Reviews;
 import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.provider.Providers;
+import apidrive.directory.review.Removals;
+import apidrive.directory.review.Reviews;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.search.Search;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.share.LinkOwners;
 import apidrive.directory.share.OldLinks;
 import apidrive.directory.share.Recipients;
 import apidrive.directory.share.ShareUpdates;
@@ -84,12 +86,9 @@ import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
 import apidrive.legacy.cloudstrype.oauth.ClientRoutes;
 import apidrive.legacy.cloudstrype.oauth.ConsentRoutes;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The part of a node that authenticates clients. */
 final class AccessModule implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AccessModule.class);
     private static final Pattern CLOUDSTRYPE_PATHS =
             Pattern.compile("/api/auth/|/api/rest-auth/|/oauth2/|/api/v1/me/?(\\.\\w+)?\\z");
 
@@ -184,9 +183,10 @@ final class AccessModule implements AutoCloseable {
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Shares shares = shares(directory, database);
-        Reviews reviews = new Reviews(database, shares);
+        Reviews reviews = new Reviews(database, new Removals(directory, database, shares, stores(database),
+                new Providers(database, masterKey), secondFactors(database)));
         return List.of(
-                new SignInResource(authenticator, accounts, passwords, sessions, credentials, reviews,
+                new SignInResource(authenticator, accounts, passwords, sessions, credentials,
                         new AccessTokens(jwts, sessions), passwordMail(database)),
                 new SecondFactorResource(authenticator, sessions, passwords, secondFactors(database),
                         config.publicUrl()),
@@ -203,7 +203,7 @@ final class AccessModule implements AutoCloseable {
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
-                        new Recipients(database), policies(), config.publicUrl(), clock),
+                        new LinkOwners(database), new Recipients(database), policies(), config.publicUrl(), clock),
                 new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
                 new SearchResource(authenticator, search, new Recipients(database)),
                 new RecentResource(authenticator, new RecentFiles(database)),

@@ -55,7 +55,6 @@ import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.inline.InlineCheck;
 import apidrive.directory.inline.InlineUsageJob;
-import apidrive.http.auth.AdministratorRecheck;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.auth.NodeSessions;
 import apidrive.object.check.TreeCheck;
@@ -156,7 +155,7 @@ final class AdminModule implements AutoCloseable {
     }
 
     private List<Object> authResources(Authenticator authenticator) {
-        return List.of(new DocumentReader(), new AdministratorRecheck(),
+        return List.of(new DocumentReader(),
                 new SessionResource(authenticator, connection, new NodeSessions(database),
                         new LoginThrottle(directory, clock), audit),
                 new TokenResource(directory, config.publicUrl(), clock));

@@ -146,7 +146,6 @@ final class DriveModule implements AutoCloseable {
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
                 new StagedObjects(directory, database), objects.owners().limits(), objects.owners().accessChecks(),
-                context.directory().connection()::isUp,
                 new AdministratorReads(database, context.clock()), new Activity(database),
                 new Rewinds(directory, database), inline);
         this.drives = new Drives(services, traffic.rateLimit());

@@ -10,7 +10,6 @@ import apidrive.api.signon.SignOnResource;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.directory.account.ProgramSignIns;
-import apidrive.directory.account.ProviderReset;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.provider.ProviderAccounts;
 import apidrive.directory.provider.ProviderGroups;
@@ -39,7 +38,7 @@ final class SignOnModule implements AutoCloseable {
         SignInRules rules = new SignInRules(database);
         ProviderLinks links = new ProviderLinks(database);
         OidcFlow flow = new OidcFlow(authenticator, providers, http, masterKey.signer("sign-on", context.clock()));
-        return List.of(new SignOnResource(flow, new ProviderAccounts(database), rules, new ProviderReset(database)),
+        return List.of(new SignOnResource(flow, new ProviderAccounts(database), rules),
                 new ProgramSignInResource(authenticator,
                         new ProgramSignIns(database, masterKey.signer("program requests", context.clock()))),
                 new OidcAdminResource(flow, links),

@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
-import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
@@ -99,7 +98,6 @@ public final class Directory {
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
         return database.inSnapshot(connection -> {
-            caller.requireEnabledIfLink(connection);
             EncryptionRule.check(connection, path, caller);
             PathState file = PathState.find(connection, path, caller);
             Found found = file.found();
@@ -287,7 +285,7 @@ public final class Directory {
     public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Caller caller, Precondition condition,
             boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return CancellableWork.explainCancellation(() -> change(Action.COPY, from, caller,
+        return TimeLimit.explainTimeout(() -> change(Action.COPY, from, caller,
                 change -> MoveOrCopy.copy(change, from, version, newPath, condition, isOverwrite)));
     }
 

@@ -1,14 +1,15 @@
 package apidrive.directory;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.Places;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Right;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Restores the contents of a deleted folder into the folder that has its path by now. That folder keeps its id and
@@ -62,8 +63,6 @@ final class FolderMerge {
      */
     static void run(Change change, long deleted, Found present) throws SQLException {
         merge(change, deleted, present);
-        EntryPath merged = EntryPath.of(present);
-        MoveOrCopy.recordArrival(change, merged, MoveOrCopy.sharedInside(change, merged, present.last()), List.of());
     }
 
     private static void merge(Change change, long deleted, Found present) throws SQLException {

@@ -38,7 +38,7 @@ public final class FolderRows {
             SELECT count(*) FROM (
                 SELECT FROM below
                  WHERE NOT EXISTS (
-                       SELECT FROM directory.right AS granted
+                       SELECT FROM directory.right_in_force AS granted
                         WHERE granted.space = ? AND granted.entry = below.entry AND subject = ANY (?) AND may_delete)
                  LIMIT 1) AS not_owned""";
     private static final String COUNT = BELOW + """

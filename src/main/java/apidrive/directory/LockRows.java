@@ -26,14 +26,13 @@ public final class LockRows {
             lock.ends_at > now()
             AND (sign_in IS NULL
                  OR EXISTS (SELECT FROM directory.credential
-                             WHERE id = sign_in AND account IS NOT DISTINCT FROM lock.account AND NOT is_suspended)
+                             WHERE id = sign_in AND account IS NOT DISTINCT FROM lock.account)
                  OR EXISTS (SELECT FROM directory.session WHERE id = sign_in))
             AND (lock.account IS NULL OR EXISTS (
                 SELECT FROM directory.account AS me
                  WHERE me.account = lock.account AND NOT is_disabled AND (is_administrator OR EXISTS (
-                    SELECT FROM directory.right AS granted
+                    SELECT FROM directory.right_in_force AS granted
                      WHERE granted.space = lock.space AND granted.entry = ANY (lock.entries) AND may_change
-                       AND (granted.ends_at IS NULL OR granted.ends_at > now())
                        AND subject = ANY (ARRAY[lock.creator, lock.address, 'everybody'] || (
                            SELECT subjects FROM directory.account_subjects(me.account, NULL, NULL, false)))))))""";
     private static final String ABOVE_OR_BELOW = """

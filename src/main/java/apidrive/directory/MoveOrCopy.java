@@ -3,20 +3,16 @@ package apidrive.directory;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.move.Renames;
-import apidrive.directory.origin.WidenedShares;
 import apidrive.directory.right.Right;
 
 /** The rules of moving and copying within one space. Each method is a part of a change. */
 public final class MoveOrCopy {
-    private static final String ONE_FOLDER = "SELECT ?::bigint";
-
     private MoveOrCopy() {
     }
 
@@ -62,31 +58,7 @@ public final class MoveOrCopy {
         long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
         EntryPath arrived = EntryPath.of(folder, newPath.key(), moved);
         change.log(Event.of(Action.MOVE, arrived).from(source.entryPath()));
-        if (holder.isEmpty()) {  // otherwise only the bytes have arrived, as by an upload
-            recordArrival(change, arrived, sharedInside(change, arrived, moved),
-                    source.entryPath().entries().stream().filter(entry -> entry != moved).toList());
-        }
         return newPath;
-    }
-
-    /**
-     * Records the {@link WidenedShares} of a file or folder that was moved or restored.
-     *
-     * @param inside see {@link #sharedInside}
-     * @param before the folders of this space that were above it before
-     */
-    public static void recordArrival(Change change, EntryPath at, List<Long> inside, List<Long> before)
-            throws SQLException {
-        if (!at.path().isPublic()) {
-            change.rows().add(WidenedShares.record(change.connection(), at.space(), at.entries(), inside, before,
-                    change.caller()));
-        }
-    }
-
-    /** Returns the shared entries in {@code entry}, which arrives at this path. */
-    static List<Long> sharedInside(Change change, EntryPath at, long entry) throws SQLException {
-        return at.path().isPublic() || !at.path().isFolder() ? List.of()
-                : WidenedShares.sharedInside(change.connection(), at.space(), ONE_FOLDER, entry, change.caller());
     }
 
     /** Whether moving a file to the old name of a renamed one is a save. Renaming a file back is none. */

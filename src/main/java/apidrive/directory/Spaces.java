@@ -22,13 +22,10 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Quota;
-import apidrive.directory.origin.OriginKind;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.MultipartRows;
-import apidrive.directory.store.StoragePolicy;
 import apidrive.directory.store.StoreRows;
 import apidrive.directory.store.Stores;
 import com.google.common.math.LongMath;
@@ -79,25 +76,6 @@ public final class Spaces {
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
-    /**
-     * The account's own space comes first, so that a group does not wait for slow changes there. PostgreSQL has room
-     * for only a few thousand locks; in further spaces, the reset relies on winning its deadlocks. So it does in a
-     * group in which the account can no longer write, and which it could otherwise stop with its own revocations.
-     */
-    private static final String WITH_THINGS_OF = """
-            SELECT space.name FROM directory.space, directory.account AS me
-             WHERE me.account = ? AND (space.account = me.account
-                   OR space IN (SELECT space FROM directory.origin WHERE account = ?) AND (is_administrator OR EXISTS (
-                      SELECT FROM directory.membership
-                       WHERE member = me.account AND group_id = space.account AND role <> 'viewer'))
-                      AND current_setting('apidrive.locks_only_own_space', true) IS DISTINCT FROM 'on')
-             ORDER BY space.account IS DISTINCT FROM me.account, space.name LIMIT 200""";
-    /** The same holds for a transaction that revokes many accounts. A local setting counts its locks. */
-    private static final String MAY_LOCK = """
-            SELECT set_config('apidrive.space_locks', (COALESCE(NULLIF(taken, ''), '0')::integer + ?)::text,
-                              true)::integer <= 400
-              FROM current_setting('apidrive.space_locks', true) AS taken""";
-    private static final String LOCK_ONLY_OWN = "SET LOCAL apidrive.locks_only_own_space = 'on'";
     private static final String SETTINGS = """
             SELECT history_days, copies, compresses, s3_history, search_in_contents
               FROM directory.space WHERE name = ?""";
@@ -110,8 +88,7 @@ public final class Spaces {
     private static final String CONFIGURE = """
             UPDATE directory.space
                SET history_days = ?, s3_history = ?, copies = ?, compresses = ?, search_in_contents = ?,
-                   most_days = GREATEST(most_days, history_days), most_copies = GREATEST(most_copies, copies),
-                   had_s3_history = had_s3_history OR s3_history,
+                   most_days = GREATEST(most_days, history_days),
                    earlier_copies = CASE WHEN EXISTS (
                        SELECT FROM (SELECT space, content AS pin FROM directory.content WHERE inline IS NULL
                                      UNION ALL SELECT space, pin FROM directory.part) AS object
@@ -121,10 +98,6 @@ public final class Spaces {
                                  AND state = 'active' AND release_at IS NULL))
                    THEN array_remove(earlier_copies, copies) || copies ELSE '{}' END
              WHERE space = ?""";
-    /** Whether a space keeps less history or fewer copies than it once did, or than by default. */
-    private static final String IS_LOWERED = """
-            SELECT history_days < most_days OR s3_history < had_s3_history OR COALESCE(copies, ?) < most_copies
-              FROM directory.space WHERE space = ?""";
     private static final String OF_ACCOUNT = """
             SELECT space.name, display_name, role
               FROM (SELECT ?::uuid, 'manager' UNION ALL
@@ -245,7 +218,6 @@ public final class Spaces {
     public void configure(String name, SpaceSettings settings, Caller caller) {
         caller.requireSignIn();
         database.run(connection -> {
-            Origins.lockAccount(connection, caller.actor());
             int space = StoreRows.ownSpace(connection, name, caller);
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
             Sql.run(connection, CONFIGURE, settings.historyDays(), settings.keepsS3History(),
@@ -253,9 +225,6 @@ public final class Spaces {
             if (old.equals(Optional.of(settings))) {
                 return;
             }
-            boolean isLowered = Sql.first(connection, IS_LOWERED, row -> row.getBoolean(1),
-                    StoragePolicy.DEFAULT.layout().pieces(), space).orElseThrow();
-            Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), isLowered, caller.actor());
             Audit.recordSuccess(connection, caller.actor(), "configure-space", name
                     + " history_days=" + settings.historyDays() + " s3_history=" + settings.keepsS3History()
                     + " compressed=" + settings.isCompressed() + " search_in_contents=" + settings.searchesContents()
@@ -299,24 +268,6 @@ public final class Spaces {
         }, name);
         Stores.removeAll(connection, name);
         Sql.run(connection, DELETE, name);
-    }
-
-    /**
-     * Stops all changes of an account's space, and of those where it has set something up, until the transaction ends.
-     * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
-     */
-    public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        List<String> names = Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account);
-        if (Sql.first(connection, MAY_LOCK, row -> row.getBoolean(1), names.size()).orElseThrow()) {
-            for (String name : names) {
-                stopChanges(connection, name);
-            }
-        }
-    }
-
-    /** Until the transaction ends, {@link #lockForRevocation} locks only the account's own space. */
-    public static void lockOnlyOwnForRevocation(Connection connection) throws SQLException {
-        Sql.run(connection, LOCK_ONLY_OWN);
     }
 
     /** Waits for the running changes of a space, and stops all others until the transaction ends. */

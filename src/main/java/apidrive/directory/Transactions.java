@@ -1,6 +1,5 @@
 package apidrive.directory;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.sql.SqlFailure.LOCK_NOT_AVAILABLE;
 import static apidrive.common.sql.SqlFailure.QUERY_CANCELED;
 
@@ -17,7 +16,6 @@ import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
-import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.TimeLimit;
@@ -202,10 +200,9 @@ public final class Transactions {
             return null;
         });
         ownerCheck.beforeTransferTo(to.space(), caller.owner());
-        CancellableWork.explainCancellation(() -> inTransaction((connection, charges) -> {
+        TimeLimit.explainTimeout(() -> inTransaction((connection, charges) -> {
             writeBudget.requireShortWait(writer(caller, from));
             diskLimit.require(Action.MOVE, caller);
-            CancellableWork.CHANGE.begin(connection);
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
@@ -214,7 +211,6 @@ public final class Transactions {
                 work.on(source, target);
                 return null;
             }));
-            CancellableWork.end(connection);
             checkTransfer(charges, source, from, target, to);
             return null;
         }));

@@ -41,10 +41,9 @@ public final class Trash {
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > ?
                AND (? AND COALESCE(moved_at, deleted_at) > ?
-                    OR EXISTS (SELECT FROM directory.right AS granted
+                    OR EXISTS (SELECT FROM directory.right_in_force AS granted
                                 WHERE granted.space = trash.space AND granted.entry = trash.entry
-                                  AND subject = ANY (?) AND may_delete
-                                  AND (granted.ends_at IS NULL OR granted.ends_at > now())))
+                                  AND subject = ANY (?) AND may_delete))
             """;
     private static final String PAGE = ITEMS + "AND entry > ? ORDER BY entry LIMIT ?";
     /** A folder comes before the files that were in it. Of two items with one path, the newer file comes first. */
@@ -275,9 +274,7 @@ public final class Trash {
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }
-        EntryPath restored = EntryPath.of(folder, path.key(), number);
-        change.log(Action.RESTORE, restored);
-        MoveOrCopy.recordArrival(change, restored, MoveOrCopy.sharedInside(change, restored, number), List.of());
+        change.log(Action.RESTORE, EntryPath.of(folder, path.key(), number));
     }
 
     /** Takes an item off the list of the trash, so that its files count against the quota again. */

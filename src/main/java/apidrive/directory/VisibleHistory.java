@@ -1,13 +1,14 @@
 package apidrive.directory;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.time.Instant;
 
 /**
  * Decides how much of the past a caller gets. A share gives what the recipient could have seen while it was shared:
@@ -33,9 +34,9 @@ public final class VisibleHistory {
                         ELSE GREATEST(share.created_at,
                                       (SELECT max(moved_at) FROM step AS below WHERE below.depth > step.depth))
                    END AS start
-              FROM step JOIN directory.right AS granted USING (space, entry)
+              FROM step JOIN directory.right_in_force AS granted USING (space, entry)
               LEFT JOIN directory.share USING (space, entry, subject)
-             WHERE subject = ANY (?) AND granted.may_%s AND (granted.ends_at IS NULL OR granted.ends_at > now())
+             WHERE subject = ANY (?) AND granted.may_%s
              ORDER BY start LIMIT 1""";
 
     private VisibleHistory() {

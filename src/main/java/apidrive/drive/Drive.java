@@ -132,7 +132,7 @@ public final class Drive {
         return new OpenFile(found, open(path, found));
     }
 
-    /** Opens a version that the directory has returned for this path. A reset that takes the right ends the read. */
+    /** Opens a version that the directory has returned for this path. */
     public OpenObject open(FilePath path, FileVersion version) {
         return services.open(path, version, caller);
     }

@@ -1,7 +1,5 @@
 package apidrive.drive;
 
-import java.util.function.BooleanSupplier;
-
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.ChunkId;
@@ -30,7 +28,7 @@ import apidrive.piece.PieceReader;
 /** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
-        OwnerLimits owners, AccessCheckJob accessChecks, BooleanSupplier isDirectoryUp, AdministratorReads reads,
+        OwnerLimits owners, AccessCheckJob accessChecks, AdministratorReads reads,
         Activity activity, Rewinds rewinds, InlineUsageJob inline) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
@@ -46,13 +44,11 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
     }
 
     /**
-     * Opens the version at this path for a caller. A reset that takes the caller's right ends the read. An
-     * administrator's read is logged when it asks for bytes, so a HEAD request is none.
+     * Opens the version at this path for a caller. An administrator's read is logged when it asks for bytes, so a HEAD
+     * request is none.
      */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
-        return openWithoutCaller(path.space(), version)
-                .withCheck(new DownloadCheck(listing, isDirectoryUp, directory::now, path, caller))
-                .withListener(() -> reads.log(path, version, caller));
+        return openWithoutCaller(path.space(), version).withListener(() -> reads.log(path, version, caller));
     }
 
     /** Opens a version for a job. Checks no rights. */

@@ -90,6 +90,11 @@ public record Fields(Document document) {
                 .map(values -> ((List<?>) values).stream().map(String::valueOf).toList());
     }
 
+    /** Reads an array of UUIDs; a missing one counts as empty. */
+    public List<UUID> ids(String name) {
+        return texts(name).orElse(List.of()).stream().map(Fields::id).toList();
+    }
+
     /** Reads a list of objects. */
     public Optional<List<Document>> objects(String name) {
         return typed(name, document.get(name, List.class).map(values -> (List<?>) values)

@@ -25,7 +25,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         SAFE,
         /** Nothing is missing, but some files have no spare copy or piece. */
         UNPROTECTED,
-        /** Copies or pieces are missing, or are in a store that is suspended or is being checked for damage. */
+        /** Copies or pieces are missing, or are in a store that is being checked for damage. */
         DEGRADED,
         /** Some files lack a chunk, or too many pieces. */
         UNREADABLE
@@ -35,7 +35,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         if (report.unreadable() > 0 || report.lost() > 0) {
             return State.UNREADABLE;
         }
-        if (isIncomplete() || isRechecked() || report.isInSuspendedStore()) {
+        if (isIncomplete() || isRechecked()) {
             return State.DEGRADED;
         }
         return survivedLosses() > 0 ? State.SAFE : State.UNPROTECTED;
@@ -89,7 +89,6 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
             case UNREADABLE -> report.lost() > 0 ? "Some came back from a backup, but their bytes are gone."
                     : "Some cannot be read until the storage that failed works again.";
             case DEGRADED -> report.unchecked() > 0 ? "Their copies are being checked after a restore."
-                    : report.isInSuspendedStore() ? "Some are still in suspended storage, and move to the servers."
                     : isIncomplete() ? "Some lack a copy or piece until the storage that failed is back or replaced."
                     : "A damaged piece was found, so all pieces in the same storage are being checked.";
             case UNPROTECTED -> unprotected();

@@ -94,9 +94,9 @@ public final class AccountResource {
     @Consumes(Format.JSON_TYPE)
     public void changePassword(Document body, @Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);
-        Fields fields = new Fields(body).only("OldPassword", "Password", "EndsEverythingElse");
+        Fields fields = new Fields(body).only("OldPassword", "Password");
         passwords.change(identity, fields.required("OldPassword"), fields.required("Password"),
-                fields.flag("EndsEverythingElse").orElse(false), authenticator.client(request));
+                authenticator.client(request));
     }
 
     /** Sets the e-mail address; null removes it. The address can reset the password, so this needs the password. */

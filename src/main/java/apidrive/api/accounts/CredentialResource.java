@@ -4,10 +4,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -31,7 +29,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
 /** The tokens, app passwords and access keys of the caller's account. Every route needs a session. */
@@ -57,14 +54,7 @@ public final class CredentialResource {
     public List<Document> list(@Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);
         Caller owner = owner(identity, request);
-        Map<UUID, Long> setUp = credentials.countSetUp(identity.requireAccount());
-        Stream<Document> working = credentials.list(identity.account()).stream()
-                .map(one -> describe(one, owner).with("SetUp", setUp.getOrDefault(one.id(), 0L)));
-        Stream<Document> ended = credentials.listEnded(identity.requireAccount()).stream()
-                .map(one -> new Document().with("Id", one.id().toString()).with("Kind", one.kind())
-                        .with("Name", one.name()).with("IsEnded", true)
-                        .with("SetUp", setUp.getOrDefault(one.id(), 0L)));
-        return Stream.concat(working, ended).toList();
+        return credentials.list(identity.account()).stream().map(one -> describe(one, owner)).toList();
     }
 
     /** Creates a token, an app password or an access key. Only this answer contains the secret. */
@@ -89,10 +79,9 @@ public final class CredentialResource {
 
     @DELETE
     @Path("{id}")
-    public void revoke(@PathParam("id") String id, @QueryParam("suspend") boolean suspends,
-            @Context HttpServletRequest request) {
+    public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);
-        credentials.remove(identity.requireAccount(), Fields.id(id), suspends, authenticator.actor(identity, request));
+        credentials.revoke(identity.account(), Fields.id(id), authenticator.actor(identity, request));
     }
 
     private CredentialLimit limit(Fields fields, Credential.Kind kind, Caller owner) {
@@ -116,7 +105,7 @@ public final class CredentialResource {
         CredentialLimit limit = credential.identity().limit();
         return new Document().with("Id", credential.id().toString()).with("Kind", credential.kind().text())
                 .with("Name", credential.name()).with("IsDevice", credential.isDevice())
-                .with("IsEnded", false).with("CreatedAt", credential.createdAt())
+                .with("CreatedAt", credential.createdAt())
                 .with("UsedAt", credential.usedAt().orElse(null)).with("EndsAt", credential.endsAt().orElse(null))
                 .with("Access", limit.access().text()).with("Space", limit.path().map(FilePath::space).orElse(null))
                 .with("Path", limit.path().map(FilePath::toString).orElse(null))

@@ -44,7 +44,8 @@ public final class NewsResource {
         return new Document().with("Until", unseen.until().toString())
                 .with("Shares", unseen.news().shares().stream()
                         .map(share -> ShareDocuments.share(share, Optional.empty())).toList())
-                .with("Arrivals", unseen.news().arrivals().stream().map(NewsResource::describe).toList());
+                .with("Arrivals", unseen.news().arrivals().stream().map(NewsResource::describe).toList())
+                .with("StoppedLinks", unseen.news().stops().stream().map(NewsResource::describe).toList());
     }
 
     @POST
@@ -84,5 +85,10 @@ public final class NewsResource {
     private static Document describe(News.Arrival arrival) {
         return new Document().with("Space", arrival.folder().space()).with("Path", arrival.folder().toString())
                 .with("Files", arrival.files()).with("Senders", arrival.senders()).with("At", arrival.at());
+    }
+
+    private static Document describe(News.Stop stop) {
+        return new Document().with("Space", stop.space()).with("Owner", stop.owner()).with("Links", stop.links())
+                .with("At", stop.at());
     }
 }

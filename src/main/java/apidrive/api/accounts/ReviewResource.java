@@ -2,18 +2,18 @@ package apidrive.api.accounts;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.origin.ReviewItem;
-import apidrive.directory.origin.Reviews;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.review.ReviewItem;
+import apidrive.directory.review.Reviews;
+import apidrive.directory.right.Caller;
 import apidrive.directory.share.Share;
 import apidrive.directory.share.Shares;
 import apidrive.http.Fields;
@@ -24,11 +24,11 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.UriInfo;
 
-/** What a reset or the departure of a member has left to keep or remove. Every route needs a session. */
-@Path("/api/drive/account/review")
+/** What an account or a credential has made. Needs the session of that account, or an administrator. */
+@Path("/api/drive/review")
 @Produces(Format.JSON_TYPE)
 public final class ReviewResource {
     private final Authenticator authenticator;
@@ -42,9 +42,14 @@ public final class ReviewResource {
     }
 
     @GET
-    public Document page(@QueryParam("after") String after, @Context HttpServletRequest request) {
-        UUID account = authenticator.requireSession(request).requireAccount();
-        List<ReviewItem> page = reviews.page(account, after == null ? Long.MAX_VALUE : number(after));
+    public Document page(@Context UriInfo url, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        Reviews.Query query = new Reviews.Query(parameter(url, "account"),
+                parameter(url, "credential").map(Fields::id),
+                parameter(url, "since").map(text -> Fields.time("since", text)).orElse(Instant.EPOCH),
+                url.getQueryParameters().getOrDefault("kind", List.of()).stream().map(OriginKind::parse).toList());
+        List<ReviewItem> page = reviews.page(query,
+                parameter(url, "after").map(ReviewResource::number).orElse(Long.MAX_VALUE), caller);
         Map<UUID, Share> byId = shares.byId(page.stream().map(ReviewItem::target).toList());
         return new Document()
                 .with("Entries", page.stream().map(item -> describe(item, byId.get(item.target()))).toList())
@@ -52,33 +57,18 @@ public final class ReviewResource {
     }
 
     @POST
-    @Path("keep")
-    @Consumes(Format.JSON_TYPE)
-    public void keep(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = actor(request);
-        Fields fields = new Fields(body).only("Ids", "IsAll", "KeepsUrls");
-        reviews.keep(chosen(fields), fields.flag("KeepsUrls").orElse(false), actor);
-    }
-
-    @POST
     @Path("remove")
     @Consumes(Format.JSON_TYPE)
-    public void remove(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = actor(request);
-        reviews.remove(chosen(new Fields(body).only("Ids", "IsAll")), actor);
+    public Document remove(Document body, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        List<String> ids = new Fields(body).only("Ids").texts("Ids").orElse(List.of());
+        Map<Long, String> refusals = reviews.remove(ids.stream().map(ReviewResource::number).toList(), caller);
+        return new Document().with("Failed", refusals.entrySet().stream().map(refusal ->
+                new Document().with("Id", refusal.getKey().toString()).with("Detail", refusal.getValue())).toList());
     }
 
-    private Audit.Actor actor(HttpServletRequest request) {
-        return authenticator.actor(authenticator.requireSession(request), request);
-    }
-
-    /** Returns the numbers of the items; empty for all. */
-    private static Optional<Set<Long>> chosen(Fields fields) {
-        Optional<List<String>> ids = fields.texts("Ids");
-        if (ids.isPresent() == fields.flag("IsAll").orElse(false)) {
-            throw MALFORMED.because("send either Ids, or IsAll with the value true");
-        }
-        return ids.map(texts -> texts.stream().map(ReviewResource::number).collect(Collectors.toSet()));
+    private static Optional<String> parameter(UriInfo url, String name) {
+        return Optional.ofNullable(url.getQueryParameters().getFirst(name));
     }
 
     private static long number(String id) {
@@ -90,13 +80,12 @@ public final class ReviewResource {
 
     /** {@code share} is null for other kinds. */
     private static Document describe(ReviewItem item, Share share) {
-        Document details = share == null ? new Document() : ShareDocuments.share(share, Optional.empty());
-        item.details().members().forEach(details::with);
+        Document details = share == null ? item.details() : ShareDocuments.share(share, Optional.empty());
         ReviewItem.Creation creation = item.creation();
         return new Document().with("Id", Long.toString(item.number())).with("Kind", item.kind().text())
-                .with("IsSuspended", item.isSuspended()).with("Name", item.name().orElse(null))
+                .with("Name", item.name().orElse(null))
                 .with("Space", item.space().orElse(null)).with("Details", details).with("CreatedAt", creation.at())
                 .with("CreatedBy", creation.actor()).with("CredentialKind", creation.credentialKind())
-                .with("CredentialName", creation.credentialName()).with("Client", creation.client());
+                .with("CredentialName", creation.credentialName()).with("Client", creation.client().orElse(null));
     }
 }

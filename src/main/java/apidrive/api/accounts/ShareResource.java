@@ -6,17 +6,20 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
+import apidrive.directory.account.Audit;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.share.LinkOwners;
 import apidrive.directory.share.Recipients;
 import apidrive.directory.share.Share;
 import apidrive.directory.share.ShareAccess;
@@ -47,17 +50,19 @@ public final class ShareResource {
     private final Authenticator authenticator;
     private final Shares shares;
     private final ShareUpdates updates;
+    private final LinkOwners owners;
     private final Recipients recipients;
     private final Policies policies;
     private final URI url;
     private final InstantSource clock;
 
     /** Links begin with {@code url}. */
-    public ShareResource(Authenticator authenticator, Shares shares, ShareUpdates updates, Recipients recipients,
-            Policies policies, URI url, InstantSource clock) {
+    public ShareResource(Authenticator authenticator, Shares shares, ShareUpdates updates, LinkOwners owners,
+            Recipients recipients, Policies policies, URI url, InstantSource clock) {
         this.authenticator = authenticator;
         this.shares = shares;
         this.updates = updates;
+        this.owners = owners;
         this.recipients = recipients;
         this.policies = policies;
         this.url = url;
@@ -130,6 +135,28 @@ public final class ShareResource {
         return page(shares.received(caller, Fields.id(after), Shares.PAGE), caller);
     }
 
+    /** Lists the links of one person in the spaces that the caller manages. */
+    @GET
+    @Path("shares/links")
+    public Document links(@QueryParam("owner") @DefaultValue("") String owner, @QueryParam("space") String space,
+            @QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
+            @Context HttpServletRequest request) {
+        Audit.Actor actor = authenticator.requireAccountOrAdministrator(request).actor();
+        return ShareDocuments.page(owners.ownedBy(owner, Optional.ofNullable(space), Fields.id(after), actor),
+                link -> ShareDocuments.share(link, Optional.empty()).with("IsLowRisk", link.isLowRisk()));
+    }
+
+    /** Gives links to the person or group {@code To}, or else to the caller. */
+    @POST
+    @Path("shares/hand-over")
+    @Consumes(Format.JSON_TYPE)
+    public void handOver(Document body, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
+        Fields fields = new Fields(body).only("Ids", "To");
+        Optional<UUID> heir = fields.text("To").map(name -> recipients.get(name).id()).or(caller::account);
+        owners.handOver(fields.ids("Ids"), heir, caller.actor());
+    }
+
     @DELETE
     @Path("shares/{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
@@ -188,7 +215,8 @@ public final class ShareResource {
     }
 
     private Document describe(Share share, Optional<String> secret, ShareAccess access) {
-        return ShareDocuments.share(share, secret.map(text -> url + "/s/" + text)).with("MayChange",
-                access.mayChange(share) && !share.isSuspended() && !share.isInTrash());
+        return ShareDocuments.share(share, secret.map(text -> url + "/s/" + text))
+                .with("MayChange", access.mayChange(share) && !share.isInTrash())
+                .with("MayTakeOver", access.mayTakeOver(share));
     }
 }

@@ -20,7 +20,6 @@ import apidrive.directory.account.Identity;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.mail.PasswordMail;
-import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.http.Fields;
 import apidrive.http.auth.AuthHeaders;
@@ -45,18 +44,16 @@ public final class SignInResource {
     private final Passwords passwords;
     private final Sessions sessions;
     private final Credentials credentials;
-    private final Reviews reviews;
     private final AccessTokens jwts;
     private final PasswordMail mail;
 
     public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, Reviews reviews, AccessTokens jwts, PasswordMail mail) {
+            Credentials credentials, AccessTokens jwts, PasswordMail mail) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
         this.sessions = sessions;
         this.credentials = credentials;
-        this.reviews = reviews;
         this.jwts = jwts;
         this.mail = mail;
     }
@@ -140,8 +137,7 @@ public final class SignInResource {
         Credential link = passwords.links().find(new Fields(body).required("Token"));
         Account account = accounts.get(link.identity().name());
         return new Document().with("Name", account.name()).with("IsInvitation", !account.hasPassword())
-                .with("NeedsCode", account.hasSecondFactor() && link.isMailed())
-                .with("RemovesSecondFactor", account.hasSecondFactor() && !link.isMailed());
+                .with("NeedsCode", account.hasSecondFactor());
     }
 
     @POST
@@ -174,8 +170,6 @@ public final class SignInResource {
                 .with("DisplayName", account.map(Account::displayName).orElse(name))
                 .with("IsAdministrator", identity.filter(Identity::isAdministrator).isPresent())
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
-                .with("ToReview", identity.filter(one -> one.session().isPresent()).flatMap(Identity::account)
-                        .map(reviews::count).orElse(0L))
                 .with("Csrf", cookie.filter(any -> identity.isPresent() || needsFactor).map(AuthHeaders::csrfToken)
                         .orElse(null))
                 .with("NeedsSecondFactor", needsFactor).with("SendsMail", mail.mailer().isPresent())

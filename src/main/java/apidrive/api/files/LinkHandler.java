@@ -26,6 +26,7 @@ import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
+import apidrive.http.auth.AccessCheckFilter;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
@@ -63,6 +64,7 @@ public final class LinkHandler extends FileRoutes {
             return unlock(link, http);
         }
         requireUnlocked(link, http);
+        AccessCheckFilter.watch(http, link::requireInForce);
         FilePath shared = link.share().path();
         if (!shared.isFolder() && !inLink.isTop()) {
             throw notFound(inLink);

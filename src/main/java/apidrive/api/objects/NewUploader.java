@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 import apidrive.common.owner.Owner;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Secret;
@@ -30,9 +30,9 @@ record NewUploader(Uploader uploader, Owner owner, String newSecret, Audit.Actor
                 secret, caller.actor());
     }
 
-    /** Makes a reset wait for this transaction, so that it finds the upload. Throws UNAUTHENTICATED after a reset. */
+    /** Makes a disabling of the account wait, so that it finds the upload. Throws UNAUTHENTICATED after one. */
     void requireAccess(Connection connection) throws SQLException {
-        Origins.lockAccount(connection, actor);
+        Accounts.lockOwn(connection, actor);
         actor.requireAccess(connection);
     }
 }

@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
-import java.time.Instant;
 import java.util.Optional;
 
 import apidrive.common.wire.Document;
@@ -32,22 +31,20 @@ import jakarta.ws.rs.core.Response;
  */
 public record OidcFlow(Authenticator authenticator, Providers providers, OidcHttp http, JwtSigner signer) {
     private static final String COOKIE = "apidrive_sign_on";
-    private static final String BEGAN_AT = "began";
     private static final int MAX_CODE = 8_192;  // characters; those of Entra ID have about 1,500
 
-    /** Returns the provider. Throws NOT_FOUND if it is not set up, or is suspended. */
+    /** Returns the provider. Throws NOT_FOUND if it is not set up, or is turned off. */
     Provider provider() {
         return providers.findActive(ProviderKind.OIDC)
-                .orElseThrow(() -> NOT_FOUND.because("single sign-on is not set up, or is suspended"));
+                .orElseThrow(() -> NOT_FOUND.because("single sign-on is not set up, or is turned off"));
     }
 
     /** Answers with the {@code Url} of the provider's page, and with the cookie that binds the attempt. */
     Response begin(String redirectUri, HttpServletRequest request) {
         OidcClient client = OidcClient.discover(http, provider());
         Attempt attempt = client.begin(redirectUri);
-        Document claims = attempt.claims().with(BEGAN_AT, providers.now().toString());
         return Response.ok(new Document().with("Url", client.signInPage(attempt).toString()))
-                .header(HttpHeaders.SET_COOKIE, cookie(request, signer.sign(claims).text())).build();
+                .header(HttpHeaders.SET_COOKIE, cookie(request, signer.sign(attempt.claims()).text())).build();
     }
 
     /** Returns the claims for the provider's answer. Throws MALFORMED, FORBIDDEN, PROVIDER_FAILED and BUSY. */
@@ -68,12 +65,6 @@ public record OidcFlow(Authenticator authenticator, Providers providers, OidcHtt
         String code = answer.text("Code").filter(text -> !text.isBlank() && text.length() <= MAX_CODE)
                 .orElseThrow(() -> MALFORMED.because("Code must have 1 to " + MAX_CODE + " characters"));
         return OidcClient.discover(http, provider).complete(attempt, code);
-    }
-
-    /** Returns when the browser's attempt began; the epoch if that is unknown. */
-    Instant beganAt(HttpServletRequest request) {
-        return cookieClaims(request).flatMap(claims -> claims.text(BEGAN_AT)).map(Instant::parse)
-                .orElse(Instant.EPOCH);
     }
 
     /** Returns a Set-Cookie header for the attempt; an empty value ends it. */

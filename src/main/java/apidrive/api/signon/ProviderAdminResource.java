@@ -17,7 +17,6 @@ import apidrive.directory.provider.SignInRules;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
-import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -55,7 +54,7 @@ public final class ProviderAdminResource {
                 .with("PauseDays", states.stream().flatMap(state -> state.pauseDays().stream()).findAny().orElse(null))
                 .with("Providers", states.stream().map(state -> new Document().with("Kind", state.kind().text())
                         .with("Name", state.name()).with("Issuer", state.issuer())
-                        .with("IsSuspended", state.isSuspended())).toList());
+                        .with("IsOff", state.isOff())).toList());
     }
 
     /** Changes the rules that the body has. A null for {@code PauseDays} means never. */
@@ -81,7 +80,7 @@ public final class ProviderAdminResource {
     @Path("{kind}/people")
     public StreamingOutput people(@PathParam("kind") String kind, @Context HttpServletRequest request) {
         Stream<Document> all = links.all(ProviderKind.parse(kind)).map(this::describe);
-        return out -> DocumentWriter.stream(all, request).write(new AdministratorAnswer(out, request));
+        return DocumentWriter.stream(all, request);
     }
 
     /** Links a waiting person to {@code Account}; without one, to a new account. */

@@ -1,13 +1,11 @@
 package apidrive.api.signon;
 
-import java.time.Instant;
 import java.util.List;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Identity;
-import apidrive.directory.account.ProviderReset;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.provider.Person;
 import apidrive.directory.provider.Provider;
@@ -34,20 +32,18 @@ public final class SignOnResource {
     private final OidcFlow flow;
     private final ProviderAccounts accounts;
     private final SignInRules rules;
-    private final ProviderReset resets;
 
-    public SignOnResource(OidcFlow flow, ProviderAccounts accounts, SignInRules rules, ProviderReset resets) {
+    public SignOnResource(OidcFlow flow, ProviderAccounts accounts, SignInRules rules) {
         this.authenticator = flow.authenticator();
         this.flow = flow;
         this.accounts = accounts;
         this.rules = rules;
-        this.resets = resets;
     }
 
     /** Returns the names of the providers that sign people in, and the one that the caller's account needs. */
     @GET
     public Document offer(@Context HttpServletRequest request) {
-        List<SignInRules.State> active = rules.states().stream().filter(state -> !state.isSuspended()).toList();
+        List<SignInRules.State> active = rules.states().stream().filter(state -> !state.isOff()).toList();
         return new Document().with("Oidc", name(active, ProviderKind.OIDC))
                 .with("Ldap", name(active, ProviderKind.LDAP))
                 .with("IsOnlyWayIn", active.stream().anyMatch(SignInRules.State::isOnlyWayIn))
@@ -69,22 +65,11 @@ public final class SignOnResource {
         Provider provider = flow.provider();
         Person person = flow.complete(provider, body, request).person();
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        Instant beganAt = flow.beganAt(request);
-        Account account = accounts.admit(provider, person, device.client(), beganAt);
-        Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device, beganAt);
+        Account account = accounts.admit(provider, person, device.client());
+        Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device);
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
                 .header(HttpHeaders.SET_COOKIE, flow.cookie(request, "")).build();
-    }
-
-    /** Ends everything of an account that signs in through either kind of provider, and opens a new session. */
-    @POST
-    @Path("reset")
-    public Response reset(@Context HttpServletRequest request) {
-        Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        Sessions.Opened session = resets.endEverything(authenticator.requireSession(request), device);
-        return Response.noContent()
-                .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device)).build();
     }
 
     private static String name(List<SignInRules.State> providers, ProviderKind kind) {

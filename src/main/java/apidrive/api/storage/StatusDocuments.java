@@ -53,8 +53,8 @@ final class StatusDocuments {
     }
 
     private static String state(Store store) {
-        if (!store.isUsable()) {
-            return store.isDraining() ? "removing" : "suspended";
+        if (store.isDraining()) {
+            return "removing";
         }
         return store.failure().isPresent() ? "failing" : "working";
     }

@@ -123,8 +123,8 @@ public final class WebhookResource {
     }
 
     private static String state(Webhook webhook) {
-        if (webhook.isSuspended()) {
-            return "suspended";
+        if (webhook.isStopped()) {
+            return "stopped";
         }
         if (webhook.isPaused()) {
             return "paused";

@@ -16,7 +16,7 @@ public interface Client {
     ThreadLocal<Wait> WAIT = ThreadLocal.withInitial(() -> Wait.LIMITED);
 
     /** How long a thread waits for a connection to the directory. */
-    enum Wait { LIMITED, UNTIL_CANCELLED, UNLIMITED }
+    enum Wait { LIMITED, UNLIMITED }
 
     static Optional<Client> current() {
         return Optional.ofNullable(CURRENT.get());

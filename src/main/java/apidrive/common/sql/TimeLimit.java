@@ -1,5 +1,7 @@
 package apidrive.common.sql;
 
+import static apidrive.common.problem.Problem.BUSY;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -48,6 +50,16 @@ public final class TimeLimit {
         } finally {
             STRICT.remove();
             END.set(outer);
+        }
+    }
+
+    /** Runs a whole transaction. Throws BUSY if it has timed out. */
+    public static <T> T explainTimeout(Supplier<T> transaction) {
+        try {
+            return transaction.get();
+        } catch (SqlFailure e) {
+            throw e.is(SqlFailure.QUERY_CANCELED) ? BUSY.because("nothing was changed, because this took too long; "
+                    + "try again, or choose fewer items", Outage.RETRY, e) : e;
         }
     }
 

@@ -110,7 +110,7 @@ public record BucketAccess(Directory directory, Database database) {
         });
     }
 
-    /** Turning a policy or an ACL on again opens the bucket, so a reset of the caller's account must suspend it. */
+    /** Turning a policy or an ACL on again opens the bucket, so it belongs in the caller's review. */
     private static void save(BucketShare share, Settings before, AccessControls controls) throws SQLException {
         if (controls.unblocks(before.controls()) && share.exists()) {
             share.open();

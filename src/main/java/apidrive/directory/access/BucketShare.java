@@ -28,12 +28,11 @@ import apidrive.directory.share.Shares;
 
 /**
  * The share of an open bucket, as a part of a change. No caller has its subject, so its rights give nothing: they sum
- * up the grants for the list of shares, and a suspension removes them.
+ * up the grants for the list of shares.
  */
 record BucketShare(Change change, FilePath path, Bucket bucket) {
     private static final String LOCK = """
-            SELECT id, may_see OR may_add
-              FROM directory.right AS granted JOIN directory.share USING (space, entry, subject)
+            SELECT id FROM directory.right AS granted JOIN directory.share USING (space, entry, subject)
              WHERE space = ? AND entry = ? AND subject = 'bucket' FOR UPDATE OF granted""";
     private static final String DELETE =
             "DELETE FROM directory.right WHERE space = ? AND entry = ? AND subject = 'bucket'";
@@ -49,10 +48,7 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
              UNION (SELECT 'GET_OBJECT' FROM directory.object_acl WHERE space = ? AND bucket = ? LIMIT 1)""";
     private static final String SET_RIGHTS = """
             UPDATE directory.right SET may_see = ?, may_read = ?, may_add = ?, may_delete = ?
-             WHERE space = ? AND entry = ? AND subject = 'bucket' AND (may_see OR may_add)""";
-
-    private record Row(UUID id, boolean isActive) {
-    }
+             WHERE space = ? AND entry = ? AND subject = 'bucket'""";
 
     /**
      * Claims the bucket's name, creates the share if it is missing, and records that the caller has opened the bucket.
@@ -62,7 +58,7 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
         Connection connection = change.connection();
         Caller caller = change.caller();
         if (caller.isGuest()) {  // adds only to what the owner has opened
-            lock().filter(Row::isActive).orElseThrow(() -> FORBIDDEN.because("the bucket has just been closed"));
+            lock().orElseThrow(() -> FORBIDDEN.because("the bucket has just been closed"));
             return;
         }
         change.require(Action.SHARE);
@@ -70,16 +66,14 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
             throw FORBIDDEN.because("only the owner of a bucket can open it to others");
         }
         BucketNames.claim(change, bucket, path.name());
-        Optional<Row> share = lock();
+        Optional<UUID> share = lock();
         if (share.isEmpty()) {
             Shares.insert(change, new Shares.Grant(path, new Rights(Set.of(Right.SEE)), Optional.empty()),
                     Subjects.BUCKET, Optional.empty(), caller);
             Sql.run(connection, INSERT, bucket.space(), bucket.entry());
-        } else if (share.get().isActive()) {
-            Origins.add(connection, new Origins.Target(OriginKind.SHARE, share.get().id(),
-                    Optional.of(bucket.space())), caller.actor());
         } else {
-            throw FORBIDDEN.because("access to this bucket is suspended; keep or remove it on your account page");
+            Origins.record(connection, new Origins.Target(OriginKind.SHARE, share.get(), Optional.of(bucket.space())),
+                    caller.actor());
         }
         change.rows().add(1);
     }
@@ -94,7 +88,7 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
                 caller.isGuest(), caller.credential().orElse(null));
     }
 
-    /** Whether the bucket has a policy or an ACL, which may be blocked or suspended. */
+    /** Whether the bucket has a policy or an ACL, which may be blocked. */
     boolean exists() throws SQLException {
         return lock().isPresent();
     }
@@ -118,8 +112,8 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
     }
 
     /** Waits for the uploads that {@linkplain #holdIfReady hold} the share. */
-    private Optional<Row> lock() throws SQLException {
-        return Sql.first(change.connection(), LOCK, row -> new Row(row.getObject(1, UUID.class), row.getBoolean(2)),
+    private Optional<UUID> lock() throws SQLException {
+        return Sql.first(change.connection(), LOCK, row -> row.getObject(1, UUID.class),
                 bucket.space(), bucket.entry());
     }
 }

@@ -8,16 +8,17 @@ import java.util.Set;
 import apidrive.common.sql.Sql;
 
 /**
- * Checks whether an authenticated client still has its access: its session or credential exists and is not suspended,
- * its account is enabled, and an administrator is still one. A client without a session or credential passes.
+ * Checks whether an authenticated client still has its access: its session or credential has not ended, its account is
+ * enabled, and an administrator is still one. A client without a session or credential passes.
  */
 public final class AccessCheck {
     private static final String HAS_ACCESS = """
-            SELECT FROM (SELECT account, administers FROM directory.credential WHERE id = %s AND NOT is_suspended
-                          UNION ALL SELECT account, true FROM directory.session WHERE id = %s) AS sent
+            SELECT FROM (SELECT account, administers FROM directory.credential WHERE id = %%s AND %s
+                          UNION ALL
+                         SELECT account, true FROM directory.session WHERE id = %%s AND ends_at > now()) AS sent
               LEFT JOIN directory.account USING (account)
-             WHERE account IS NOT DISTINCT FROM %s AND is_disabled IS NOT TRUE
-               AND (NOT %s OR administers AND is_administrator IS NOT FALSE)""";
+             WHERE account IS NOT DISTINCT FROM %%s AND is_disabled IS NOT TRUE
+               AND (NOT %%s OR administers AND is_administrator IS NOT FALSE)""".formatted(Credentials.IS_IN_FORCE);
     private static final String PASSES = HAS_ACCESS.formatted("?::uuid", "?::uuid", "?::uuid", "?");
     private static final String FAILING = """
             SELECT place FROM unnest(?::uuid[], ?::uuid[], ?::uuid[], ?::boolean[])

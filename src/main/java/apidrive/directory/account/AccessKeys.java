@@ -76,7 +76,7 @@ public final class AccessKeys {
     }
 
     private Optional<Key> key(ResultSet row) throws SQLException {
-        Identity identity = Credentials.credential(AccessFreeze.check(row)).identity();
+        Identity identity = Credentials.credential(row).identity();
         return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(identity, secret));
     }
 }

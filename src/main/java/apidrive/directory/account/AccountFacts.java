@@ -25,12 +25,13 @@ import com.google.common.collect.Streams;
  * @param viewers    the names of a group's viewers, sorted
  * @param provider   the name of an identity provider that signs the account in; of two, that of LDAP
  * @param isPaused   whether its credentials are refused until it signs in there again
+ * @param lockedAt   when it was locked; empty unless it still is
  */
 public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> signedInAt, List<String> managers,
-        List<String> viewers, Optional<String> provider, boolean isPaused) {
+        List<String> viewers, Optional<String> provider, boolean isPaused, Optional<Instant> lockedAt) {
     /** For an account that has been deleted meanwhile. */
-    private static final AccountFacts NONE =
-            new AccountFacts(0, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty(), false);
+    private static final AccountFacts NONE = new AccountFacts(0, Optional.empty(), Optional.empty(), List.of(),
+            List.of(), Optional.empty(), false, Optional.empty());
     private static final int BATCH = 200;  // accounts in a statement
     private static final String WITH_ROLE = """
             ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
@@ -45,10 +46,10 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
                                 AND action IN ('sign-in', 'set-password') AND outcome = '%s'),
                             (SELECT max(used_at) FROM directory.session WHERE account = me.account),
                             (SELECT max(used_at) FROM directory.credential WHERE account = me.account)),
-                   %s, %s, is_paused,
+                   %s, %s, is_paused, locked_at,
                    (SELECT provider.name
                       FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
-                     WHERE account = me.account AND NOT is_suspended ORDER BY kind LIMIT 1) AS provider
+                     WHERE account = me.account AND NOT is_off ORDER BY kind LIMIT 1) AS provider
               FROM directory.account AS me JOIN directory.space AS own USING (account) WHERE account = ANY (?)"""
             .formatted(Audit.DONE, WITH_ROLE.formatted("manager"), WITH_ROLE.formatted("viewer"));
 
@@ -67,6 +68,6 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
         return new AccountFacts(row.getLong(3), Optional.ofNullable(row.getObject(2, Long.class)),
                 Instants.nullable(row, 4), Sql.list(row, "managers", String.class),
                 Sql.list(row, "viewers", String.class), Optional.ofNullable(row.getString("provider")),
-                row.getBoolean("is_paused"));
+                row.getBoolean("is_paused"), Instants.nullable(row, "locked_at"));
     }
 }

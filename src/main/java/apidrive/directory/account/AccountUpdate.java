@@ -5,12 +5,13 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.origin.Appointees;
-import apidrive.directory.origin.LostRights;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.share.LinkOwners;
 import apidrive.directory.share.Shares;
 
 /** Changes to an account; an empty value leaves its field unchanged. */
@@ -21,6 +22,10 @@ public record AccountUpdate(Optional<String> displayName, Optional<Boolean> isAd
     private static final String OVERRULE_PROVIDER = """
             UPDATE directory.account SET is_disabled_by_provider = false
              WHERE account = ? AND is_disabled_by_provider""";
+    private static final String UNLOCK = "UPDATE directory.account SET locked_at = NULL WHERE account = ?";
+    /** The URL of a resumable upload works without a credential, and shows the key of a finished one. */
+    private static final String END_UPLOADS =
+            "UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ?";
 
     /** Changes a locked account, and ends the access that it loses. Throws MALFORMED. */
     void applyTo(Connection connection, Account account, Audit.Actor actor) throws SQLException {
@@ -30,12 +35,12 @@ public record AccountUpdate(Optional<String> displayName, Optional<Boolean> isAd
             throw MALFORMED.because("a group can neither be an administrator nor be disabled");
         }
         if (isAdministrator != account.isAdministrator()) {
-            Origins.update(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), isAdministrator,
+            Origins.replace(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), isAdministrator,
                     actor);
         }
-        if (account.isDisabled() && !isDisabled) {  // disabling keeps the origins, or it would hide a takeover
-            TakeoverRecords.addEnabled(connection, account.id(),
-                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor));
+        if (account.isDisabled() && !isDisabled) {
+            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+            Sql.run(connection, UNLOCK, account.id());
         }
         String displayName = Account.label(this.displayName.orElse(account.displayName()));
         if (isAdministrator != account.isAdministrator() || isDisabled != account.isDisabled()
@@ -43,27 +48,26 @@ public record AccountUpdate(Optional<String> displayName, Optional<Boolean> isAd
             Audit.recordSuccess(connection, actor, "change-account",
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
             Sql.run(connection, UPDATE, displayName, isAdministrator, isDisabled, account.id());
-        } else {
-            actor.requireAccess(connection);  // the request may have waited behind the actor's lock-out
         }
         if (this.isDisabled.isPresent()) {
             Sql.run(connection, OVERRULE_PROVIDER, account.id());
         }
-        endLostAccess(connection, account, account.isAdministrator() && !isAdministrator, isDisabled, actor);
+        endLostAccess(connection, account.id(), account.isAdministrator() && !isAdministrator,
+                isDisabled && !account.isDisabled());
     }
 
-    private static void endLostAccess(Connection connection, Account account, boolean isDemoted, boolean isDisabled,
-            Audit.Actor actor) throws SQLException {
+    private static void endLostAccess(Connection connection, UUID account, boolean isDemoted, boolean isDisabled)
+            throws SQLException {
         if (isDisabled || isDemoted) {
-            LostRights.suspend(connection, account.id(), actor);
+            LinkOwners.noteStopped(connection, account);
+            Sessions.signOutCreatedBy(connection, account);
         }
         if (isDemoted) {
-            Appointees.showRolesOf(connection, account.id());
+            Shares.deleteGivenToSelf(connection, account);
         }
         if (isDisabled) {
-            Sessions.signOutAll(connection, account.id(), Optional.empty());
-            Shares.deleteAnonymous(connection, account.id());
-            Revocation.endUploads(connection, account.id());
+            Sessions.signOutAll(connection, account, Optional.empty());
+            Sql.run(connection, END_UPLOADS, Subjects.account(account));
         }
     }
 }

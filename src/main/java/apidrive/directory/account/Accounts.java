@@ -22,12 +22,10 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Spaces;
-import apidrive.directory.origin.LostRights;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.PolicyOrigins;
-import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.share.LinkOwners;
 import apidrive.directory.share.Shares;
 
 /** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
@@ -51,9 +49,12 @@ public final class Accounts {
     private static final String BY_RESET_EMAIL = BY_EMAIL + " AND email IS DISTINCT FROM provider_email";
     private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
+    private static final String LOCK_BY_ID = "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     private static final String INSERT = """
             INSERT INTO directory.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
+    private static final String SET_EMAIL =
+            "UPDATE directory.account SET email = ?, provider_email = NULL WHERE account = ?";
     private static final String DISABLE =
             "UPDATE directory.account SET is_administrator = false, is_disabled = NOT is_group WHERE account = ?";
     /** The person then waits for an administrator. Without the row, the next sign-in would create a new account. */
@@ -136,10 +137,7 @@ public final class Accounts {
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
-        EmailAddresses.set(connection, id.get(), draft.email(), actor);
-        if (draft.email().isPresent()) {
-            Origins.recordFirstEmail(connection, id.get(), actor);
-        }
+        storeEmail(connection, id.get(), draft.email(), actor);
         if (!draft.isGroup()) {
             Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, id.get()), actor);
         }
@@ -157,7 +155,6 @@ public final class Accounts {
             throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
         }
         Account account = create(connection, draft, new Audit.Actor(Subjects.EVERYBODY, client));
-        PolicyOrigins.recordRegistered(connection, account.id(), client);
         if (Audit.wasDeletedLately(connection, account.name())) {  // others may still send files to its paths
             throw NAME_TAKEN.because("the name '" + account.name() + "' was in use lately; choose another");
         }
@@ -176,57 +173,33 @@ public final class Accounts {
     }
 
     /**
-     * Changes an account. Disabling it ends its sessions, resumable uploads, and shares with addresses and with
-     * everybody. A former administrator loses the shares that they created in the spaces of others. Both suspend what
-     * the account has set up and no longer manages, such as stores and tokens, but not the shares of groups. Throws
-     * NOT_FOUND and MALFORMED.
+     * Changes an account. Disabling it ends its sessions and resumable uploads; its credentials and links stop until
+     * it is enabled again. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, AccountUpdate update, Audit.Actor actor) {
-        if (update.isAdministrator().isEmpty() && update.isDisabled().isEmpty()) {  // a new name stops no other work
-            database.run(connection -> update.applyTo(connection, lock(connection, name), actor));
-            return;
-        }
-        new PriorityTransaction(database, actor).run(connection -> {
-            boolean losesAccess = update.isDisabled().orElse(false)
-                    || !update.isAdministrator().orElse(true) && get(connection, name).isAdministrator();
-            update.applyTo(connection,
-                    losesAccess ? freezeAndLock(connection, name) : lockForRevocation(connection, name), actor);
-        });
+        database.run(connection -> update.applyTo(connection, lock(connection, name), actor));
     }
 
     /**
-     * Takes away the administrator's rights of an account that an intruder may control, and suspends everything that
-     * it has set up. Throws NOT_FOUND.
-     *
-     * @param disables whether to disable it and end its credentials, so that enabling it lets no intruder back in
+     * Disables an account, and ends its password, sessions and credentials. Throws NOT_FOUND, and MALFORMED for a
+     * group and for the administrator's own account.
      */
-    public void distrust(String name, boolean disables, Audit.Actor actor) {
-        new PriorityTransaction(database, actor).run(connection -> {
-            Account account = freezeAndLock(connection, name);
-            new AccountUpdate(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled()))
-                    .applyTo(connection, account, actor);
-            Origins.delete(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()));  // if suspended
-            if (disables) {
-                new Revocation(connection, account.id(), Optional.empty()).endCredentials();
-                Origins.delete(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()));
-            }
-            LostRights.suspend(connection, account.id(), actor);
-            Suspension.ofAccount(connection, account.id(), false);
-        });
+    public void lockOut(String name, Audit.Actor administrator) {
+        database.run(connection -> AccountLock.apply(connection, name, administrator));
     }
 
-    /** Appoints or demotes an administrator in the caller's transaction. Its requests work until the commit. */
+    /** Appoints or demotes an administrator in the caller's transaction. */
     public static void setAdministrator(Connection connection, String name, boolean isAdministrator,
             Audit.Actor actor) throws SQLException {
         new AccountUpdate(Optional.empty(), Optional.of(isAdministrator), Optional.empty())
-                .applyTo(connection, lockForRevocation(connection, name), actor);
+                .applyTo(connection, lock(connection, name), actor);
     }
 
     /** Disables or enables an account in the caller's transaction, like {@link #update}. */
     public static void setDisabled(Connection connection, String name, boolean isDisabled, Audit.Actor actor)
             throws SQLException {
         new AccountUpdate(Optional.empty(), Optional.empty(), Optional.of(isDisabled))
-                .applyTo(connection, lockForRevocation(connection, name), actor);
+                .applyTo(connection, lock(connection, name), actor);
     }
 
     /**
@@ -237,10 +210,9 @@ public final class Accounts {
         database.run(connection -> {
             Account account = lock(connection, name);
             if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {
-                return;  // a new origin would hide an intruder's address from the reset
+                return;
             }
-            EmailAddresses.set(connection, account.id(), email, actor);
-            Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
+            storeEmail(connection, account.id(), email, actor);
             if (email.isEmpty() && account.email().isEmpty()) {
                 return;
             }
@@ -261,11 +233,8 @@ public final class Accounts {
      * anything, and KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
-        new PriorityTransaction(database, actor).run(connection -> {
-            // The own deletion freezes nothing, or a thief could keep the owner out with deletions that fail.
-            Account account = actor.isAdministrator() ? freezeAndLock(connection, name)
-                    : lockForRevocation(connection, name);
-            LostRights.inheritMovedShares(connection, account.id());
+        database.run(connection -> {
+            Account account = lockWithSpace(connection, name);
             Spaces.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);
         });
@@ -276,10 +245,11 @@ public final class Accounts {
         AccountKeys.requireDeletable(connection, account);
         Audit.recordSuccess(connection, actor, Audit.DELETE_ACCOUNT, account.name());
         Sql.run(connection, DISABLE, account.id());
-        LostRights.suspend(connection, account.id(), actor);  // being disabled, it has lost all spaces
-        Shares.deleteAllOf(connection, account.id());
+        LinkOwners.noteStopped(connection, account.id());
+        Shares.deleteReceived(connection, account.id());
         Sql.run(connection, UNLINK, actor.name(), account.id());
         Sessions.signOutAll(connection, account.id(), Optional.empty());  // the cascade would deadlock with a sign-in
+        Sessions.signOutCreatedBy(connection, account.id());
         Sql.run(connection, DELETE, account.id());
     }
 
@@ -298,16 +268,25 @@ public final class Accounts {
         return find(connection, LOCK, name);
     }
 
-    /** Locks an account like {@link #lock}, and first its spaces, in order to take rights away. */
-    public static Account lockForRevocation(Connection connection, String name) throws SQLException {
-        Spaces.lockForRevocation(connection, find(connection, BY_NAME, name).id());
+    /** Locks the row of the actor's account, if it has one, until the transaction ends. */
+    public static void lockOwn(Connection connection, Audit.Actor actor) throws SQLException {
+        Sql.run(connection, LOCK_BY_ID, actor.account().orElse(null));
+    }
+
+    /** Returns an account like {@link #lock}, and first stops all changes of its space. */
+    static Account lockWithSpace(Connection connection, String name) throws SQLException {
+        Spaces.stopChanges(connection, get(connection, name).name());
         return lock(connection, name);
     }
 
-    /** Like {@link #lockForRevocation}, but first refuses the account's requests until the transaction ends. */
-    public static Account freezeAndLock(Connection connection, String name) throws SQLException {
-        AccessFreeze.ofAccount(connection, name);
-        return lockForRevocation(connection, name);
+    private static void storeEmail(Connection connection, UUID account, Optional<String> typed, Audit.Actor actor)
+            throws SQLException {
+        String email = typed.map(Account::requireEmail).orElse(null);
+        if (Sql.exists(connection, BY_EMAIL, email)) {
+            throw NAME_TAKEN.because("another account has this e-mail address");
+        }
+        Sql.run(connection, SET_EMAIL, email, account);
+        Origins.replace(connection, Origins.Target.of(OriginKind.EMAIL, account), typed.isPresent(), actor);
     }
 
     private Optional<Account> first(String sql, Object key) {

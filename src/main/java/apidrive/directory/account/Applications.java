@@ -16,26 +16,22 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
-/**
- * The registered OAuth 2.0 clients. Lookups ignore clients that are suspended, or whose owner is disabled.
- * Thread-safe.
- */
+/** The registered OAuth 2.0 clients. Lookups ignore clients whose owner is disabled. Thread-safe. */
 public final class Applications {
     private static final int MAX_PER_ACCOUNT = 20;
 
     private static final String SELECT = """
             SELECT id, account.name, application.name, hash, redirect_uris
             FROM directory.application JOIN directory.account ON account = owner
-            WHERE NOT is_disabled AND NOT is_suspended
+            WHERE NOT is_disabled
             """;
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_OWNER = SELECT + "AND owner = ? ORDER BY application.name, id";
-    private static final String ALL_OF_OWNER = "SELECT FROM directory.application WHERE owner = ?";
     private static final String INSERT = """
             INSERT INTO directory.application (id, owner, name, hash, redirect_uris) VALUES (?, ?, ?, ?, ?)""";
     private static final String UPDATE = """
             UPDATE directory.application SET name = ?, redirect_uris = ?
-             WHERE id = ? AND NOT is_suspended AND (name <> ? OR redirect_uris <> ?::text[])""";
+             WHERE id = ? AND (name <> ? OR redirect_uris <> ?::text[])""";
     private static final String DELETE = "DELETE FROM directory.application WHERE id = ?";
 
     private final Database database;
@@ -59,15 +55,15 @@ public final class Applications {
     /** Registers an application. Throws FORBIDDEN if its owner has too many, NO_FREE_SLOT and BUSY. */
     public void create(Application application, Audit.Actor actor) {
         admitWrite(application);
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
-            if (Sql.rows(connection, ALL_OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
+            if (Sql.rows(connection, OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
                 throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some");
             }
             Audit.recordSuccess(connection, actor, "create-application", application.name());
             Sql.run(connection, INSERT, application.id(), owner, application.name(),
                     application.hash().orElse(null), application.redirectUris().toArray(String[]::new));
-            return Origins.record(connection, Origins.Target.of(OriginKind.APPLICATION, application.id()), actor);
+            Origins.record(connection, Origins.Target.of(OriginKind.APPLICATION, application.id()), actor);
         });
     }
 
@@ -76,7 +72,6 @@ public final class Applications {
         admitWrite(application);
         String[] uris = application.redirectUris().toArray(String[]::new);
         database.run(connection -> {
-            Origins.lockAccount(connection, actor);
             String name = application.name();
             if (Sql.run(connection, UPDATE, name, uris, application.id(), name, uris) > 0) {
                 Audit.recordSuccess(connection, actor, "change-application", name);
@@ -85,12 +80,11 @@ public final class Applications {
         });
     }
 
-    /** Deletes an application and all its grants. */
-    public void delete(Application application, Audit.Actor actor) {
-        database.inTransaction(connection -> {
-            Origins.lockAccount(connection, actor);
-            Audit.recordSuccess(connection, actor, "delete-application", application.name());
-            return Sql.run(connection, DELETE, application.id());
+    /** Deletes an application and all its grants. The name is for the audit log. */
+    public void delete(UUID id, String name, Audit.Actor actor) {
+        database.run(connection -> {
+            Audit.recordSuccess(connection, actor, "delete-application", name);
+            Sql.run(connection, DELETE, id);
         });
     }
 

@@ -51,8 +51,8 @@ public final class Audit {
              WHERE action = '%s' AND subject = ? AND at > now() - interval '30 days'""".formatted(DELETE_ACCOUNT);
     private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
     private static final String INSERT = """
-            INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
-            VALUES (?, ?::cidr, ?, ?, ?, ?)""";
+            INSERT INTO directory.audit (actor, client, action, subject, outcome, server, account, credential)
+            VALUES (?, ?::cidr, ?, ?, ?, ?, ?::uuid, ?::uuid)""";
     private static final String PAGE = """
             SELECT number, at, actor, client::text, action, subject, outcome, server
               FROM directory.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
@@ -78,6 +78,11 @@ public final class Audit {
         public static Actor of(Account account, String client) {
             return new Actor(account.name(), client, Optional.of(account.id()), Optional.empty(), Optional.empty(),
                     false);
+        }
+
+        /** Returns the id of the credential or session that the client sent. */
+        public Optional<UUID> signIn() {
+            return credential.or(() -> session);
         }
 
         /** Throws UNAUTHENTICATED if the session, credential or administrator's rights of the request have ended. */
@@ -119,21 +124,12 @@ public final class Audit {
 
     /**
      * Records a successful action in the transaction that performs it, so that both commit or neither does. Throws
-     * UNAUTHENTICATED if the actor's access has ended, because the request may have waited behind a reset. So call it
+     * UNAUTHENTICATED if the actor's access has ended, because the request may have waited for a lock. So call it
      * after taking locks, and before a change that can end the actor's own access.
      */
     public static void recordSuccess(Connection connection, Actor actor, String action, String subject)
             throws SQLException {
         actor.requireAccess(connection);
-        add(connection, actor, action, subject, DONE);
-    }
-
-    /**
-     * Records a side effect of an action in the same transaction. That action must check the actor's access; this
-     * method does not, because the action may have ended it.
-     */
-    static void recordSideEffect(Connection connection, Actor actor, String action, String subject)
-            throws SQLException {
         add(connection, actor, action, subject, DONE);
     }
 
@@ -191,7 +187,7 @@ public final class Audit {
         }
         Sql.run(connection, INSERT, actor.name(), actor.client(), action,
                 truncate(subject) + (left == 1 ? LAST_OF_DAY : ""), truncate(outcome),
-                Objects.toString(server, null));
+                Objects.toString(server, null), actor.account().orElse(null), actor.signIn().orElse(null));
     }
 
     private static long rowsLeft(Connection connection, Actor actor, String action, String outcome)

@@ -23,11 +23,6 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
     /** The id of the access key from the settings of the nodes. No client can read its secret. */
     public static final UUID OF_SETTINGS = UUID.fromString("00000000-0000-8000-8000-000000000053");
 
-    /** Whether this is a link with the name {@link #MAILED_LINK}. */
-    public boolean isMailed() {
-        return kind == Kind.LINK && name.equals(MAILED_LINK);
-    }
-
     /** The kinds of random secrets. */
     public enum Kind {
         /** Unless it is limited, has all rights of its account, including any administrator rights. */

@@ -8,9 +8,7 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -19,78 +17,52 @@ import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
-import apidrive.directory.Spaces;
-import apidrive.directory.origin.Suspension;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.secret.TokenText;
 
 /**
  * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored; only
- * {@link AccessKeys} also stores encrypted secrets. Finding one throws BUSY during its reset. Thread-safe.
+ * {@link AccessKeys} also stores encrypted secrets. Thread-safe.
  */
 public final class Credentials {
+    /**
+     * The condition that the row {@code credential} has not expired. A token or link of the drive administers only
+     * while the account that created it does.
+     */
+    static final String IS_IN_FORCE = """
+            (credential.ends_at IS NULL OR credential.ends_at > now())
+            AND (credential.account IS NOT NULL OR NOT credential.administers OR (
+                 SELECT (maker.is_administrator AND NOT maker.is_disabled) IS TRUE
+                   FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
+                  WHERE token = credential.id AND origin.account IS NOT NULL) IS NOT FALSE)""";
     private static final int MAX_PER_ACCOUNT = 200;
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at,
                                               access, folder_space, folder_path, folder_entry)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint) ON CONFLICT (id) DO NOTHING""";
-    private static final String SELECT_WITH = """
+    private static final String SELECT = """
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
                    is_device, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
-             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND NOT is_suspended
-               AND (ends_at IS NULL OR ends_at > now())
-            """;
-    private static final String SELECT = SELECT_WITH.formatted(LastUse.COLUMN);
-    /** A token of the drive, and the password link for another person, end with the access of their creator. */
-    private static final String IS_FROZEN = AccessFreeze.column("""
-            COALESCE((SELECT origin.account FROM directory.origin
-                       WHERE token = credential.id AND (credential.account IS NULL OR credential.kind = 'link')),
-                     credential.account)""", "administers AND is_administrator IS NOT FALSE");
-    static final String BY_ID = SELECT_WITH.formatted(LastUse.COLUMN + ", " + IS_FROZEN) + "AND id = ?";
+             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND %s
+            """.formatted(LastUse.COLUMN, IS_IN_FORCE);
+    static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
     static final String USE = LastUse.update("credential");
-    private static final String REVOCABLE = """
-            FROM directory.credential WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
-            """;
-    private static final String LOCK = "SELECT name " + REVOCABLE + "FOR UPDATE";
-    private static final String DELETE = "DELETE " + REVOCABLE + "RETURNING name, administers";
-    private static final String CONSUME = "DELETE FROM directory.credential WHERE id = ? AND NOT is_suspended";
+    private static final String LOCK = """
+            SELECT name FROM directory.credential
+             WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password' FOR UPDATE""";
+    private static final String DELETE = "DELETE FROM directory.credential WHERE id = ?";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
-    /** Locks the account, and makes its running requests check their credentials again. */
-    private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
-    private static final String COUNT_SET_UP = """
-            SELECT credential, count(*) FROM directory.origin WHERE account = ? AND NOT needs_review GROUP BY 1""";
-    private static final String ENDED = """
-            SELECT credential, credential_kind, credential_name FROM directory.origin
-             WHERE account = ? AND NOT needs_review AND credential_kind IN ('token', 'app-password', 'access-key')
-               AND credential IS NOT NULL AND NOT EXISTS (
-                   SELECT FROM directory.credential AS used
-                    WHERE used.id = origin.credential AND (ends_at IS NULL OR ends_at > now()))
-            """;
-    private static final String LIST_ENDED =
-            ENDED + "GROUP BY 1, 2, 3 ORDER BY max(number) DESC LIMIT " + MAX_PER_ACCOUNT;
-    private static final String FIND_ENDED = "SELECT credential_name, credential_kind = 'token' FROM (" + ENDED
-            + "AND credential = ? LIMIT 1) AS ended";
-    private static final String FORGET =
-            "UPDATE directory.origin SET credential = NULL WHERE account = ? AND credential = ?";
     private static final String LOCK_ACCOUNT_OF_SESSION = """
             SELECT FROM directory.account WHERE account = (SELECT account FROM directory.session WHERE id = ?)
                FOR NO KEY UPDATE""";
     private static final String LOCK_SESSION = "SELECT id FROM directory.session WHERE id = ? FOR KEY SHARE";
-
-    /** A credential that has expired or was revoked, but not {@linkplain #remove removed} by its owner. */
-    public record Ended(UUID id, String kind, String name) {
-    }
-
-    private record Deleted(String name, boolean mayAdminister) {
-        static Deleted of(ResultSet row) throws SQLException {
-            return new Deleted(row.getString(1), row.getBoolean(2));
-        }
-    }
 
     private final Database database;
 
@@ -124,7 +96,9 @@ public final class Credentials {
             throws SQLException {
         requireRoom(connection, session, draft.account().orElseThrow());
         Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
-        return create(connection, draft);
+        TokenText token = create(connection, draft);
+        Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, token.id()), actor);
+        return token;
     }
 
     /**
@@ -148,7 +122,7 @@ public final class Credentials {
 
     /** Returns a credential without checking a secret; empty if it is unknown, has ended, or is disabled. */
     public Optional<Credential> find(UUID id) {
-        return database.first(BY_ID, row -> credential(AccessFreeze.check(row)), id);
+        return database.first(BY_ID, Credentials::credential, id);
     }
 
     /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
@@ -159,7 +133,7 @@ public final class Credentials {
 
     private <T> Optional<T> find(String text, Sql.Reader<T> reader) {
         return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString("hash"))
-                ? Optional.of(reader.read(AccessFreeze.check(row))) : Optional.<T>empty(), token.id()))
+                ? Optional.of(reader.read(row)) : Optional.<T>empty(), token.id()))
                 .flatMap(found -> found);
     }
 
@@ -173,77 +147,22 @@ public final class Credentials {
     public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
         database.run(connection -> {
             Audit.recordSuccess(connection, actor, "revoke-token", Sql.first(connection, LOCK, row -> row.getString(1),
-                    id, account.orElse(null)).orElseThrow(() -> unknown(id)));
-            delete(connection, account, id);
+                    id, account.orElse(null)).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
+            Sql.run(connection, DELETE, id);
         });
     }
 
-    /**
-     * Returns the newest ended credentials of an account whose shares or other things still work. Without this list, a
-     * thief could hide these by revoking the stolen credential, or by waiting until it expires.
-     */
-    public List<Ended> listEnded(UUID account) {
-        return database.rows(LIST_ENDED,
-                row -> new Ended(row.getObject(1, UUID.class), row.getString(2), row.getString(3)), account);
-    }
-
-    /**
-     * Deletes a working or {@linkplain #listEnded ended} credential for its owner, who decides whether to suspend what
-     * was set up with it. Suspending also ends the account's resumable uploads. Throws NOT_FOUND.
-     */
-    public void remove(UUID account, UUID id, boolean suspends, Audit.Actor actor) {
-        Database.Work<Void> removal = connection -> {
-            if (suspends) {
-                Spaces.lockForRevocation(connection, account);
-                Sql.run(connection, SET_RESET, account);
-            }
-            Optional<Deleted> working = delete(connection, Optional.of(account), id);
-            Deleted deleted = working.isPresent() ? working.get()
-                    : Sql.first(connection, FIND_ENDED, Deleted::of, account, id).orElseThrow(() -> unknown(id));
-            if (suspends) {
-                Revocation.endUploads(connection, account);
-                Suspension.ofCredential(connection, account, id, deleted.mayAdminister());
-            }
-            Sql.run(connection, FORGET, account, id);
-            Audit.recordSuccess(connection, actor, "revoke-token", deleted.name());
-            return null;
-        };
-        PriorityTransaction transaction = new PriorityTransaction(database, actor);
-        if (suspends) {
-            transaction.call(removal);
-        } else {
-            transaction.callWithoutSpaces(removal);
-        }
-    }
-
-    /** Counts the shares and other things of an account by the credential that set them up. Omits those with none. */
-    public Map<UUID, Long> countSetUp(UUID account) {
-        Map<UUID, Long> counts = new HashMap<>();
-        database.run(connection -> Sql.each(connection, COUNT_SET_UP,
-                row -> counts.put(row.getObject(1, UUID.class), row.getLong(2)), account));
-        return counts;
-    }
-
-    private static RuntimeException unknown(UUID id) {
-        return NOT_FOUND.because("there is no token " + id);
-    }
-
-    /** Deletes a link; returns false if it was used or suspended meanwhile. */
+    /** Deletes a link; returns false if it was used or revoked meanwhile. */
     static boolean consume(Connection connection, Credential link) throws SQLException {
-        return Sql.run(connection, CONSUME, link.id()) > 0;
+        return Sql.run(connection, DELETE, link.id()) > 0;
     }
 
     void deleteExpired() {
         database.update(DELETE_ENDED);
     }
 
-    private static Optional<Deleted> delete(Connection connection, Optional<UUID> account, UUID id)
-            throws SQLException {
-        return Sql.first(connection, DELETE, Deleted::of, id, account.orElse(null));
-    }
-
     /**
-     * Keeps a session from being ended before this transaction commits. Locks its account first, as a reset does.
+     * Keeps a session from being ended before this transaction commits. Locks its account first, to avoid deadlocks.
      * Throws UNAUTHENTICATED if it has ended.
      */
     public static void lockSession(Connection connection, UUID id) throws SQLException {

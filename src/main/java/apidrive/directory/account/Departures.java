@@ -6,28 +6,30 @@ import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.SpacePurge;
 import apidrive.directory.Spaces;
-import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.Sponsor;
 import apidrive.directory.right.GroupRole;
+import apidrive.directory.share.LinkOwners;
 
 /**
- * Lets a person leave. Each method is one transaction, so a failure or a crash leaves everything as it was. The shares
- * that the person created in the spaces of groups go on working. Methods throw NOT_FOUND, MALFORMED, and
- * WOULD_LOCK_OUT for the last administrator. Thread-safe.
+ * Lets a person leave. Each method is one transaction, so a failure or a crash leaves everything as it was. The
+ * person's links stop, unless they are handed over; shares with colleagues stay. Methods throw NOT_FOUND, MALFORMED,
+ * and WOULD_LOCK_OUT for the last administrator. Thread-safe.
  *
  * <p>To hand files over, a new group takes the person's name and space. Moving the files to the successor's space was
  * rejected: it writes rows for each file, needs room in a quota, changes all paths, cannot move locked files, and
  * leaves the trash and the log behind.
  */
 public final class Departures {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);  // of a statement, which may end all shares
     private static final String FACTS = """
             SELECT key_id IS NOT NULL,
                    EXISTS (SELECT FROM directory.entry WHERE space = own.space AND has_object_lock),
@@ -74,9 +76,10 @@ public final class Departures {
     /**
      * A person who leaves.
      *
-     * @param isDistrusted whether all that the person has set up is suspended, as by a password reset
+     * @param links     the ids of the person's links that go on working
+     * @param successor name of the person who {@linkplain LinkOwners#handOver gets} them; if empty, their groups do
      */
-    public record Leaver(String name, boolean isDistrusted) {
+    public record Leaver(String name, List<UUID> links, Optional<String> successor) {
     }
 
     private final Database database;
@@ -89,32 +92,30 @@ public final class Departures {
         return database.inTransaction(connection -> preview(connection, Accounts.get(connection, name)));
     }
 
-    /** Disables the account, and ends its password, sessions, devices and keys. Its files and groups stay. */
+    /** Locks the account, and ends its rights as an administrator. Its files and groups stay. */
     public void disable(Leaver leaver, Audit.Actor actor) {
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
+        database.run(connection -> {
             Account person = lock(connection, leaver, actor);
-            disable(connection, person, leaver, actor);
             Audit.recordSuccess(connection, actor, "leave", person.name() + " files=keep");
+            handOverLinks(connection, leaver, actor);
+            disable(connection, person, actor);
         });
     }
 
     /**
      * Deletes the account. Unless its space is empty, that becomes the space of a new group with the same name, which
-     * {@code successor} manages. Throws SPACE_ENCRYPTED, and KEY_CONFLICT like {@link Accounts#delete}.
+     * the successor manages. Throws SPACE_ENCRYPTED, and KEY_CONFLICT like {@link Accounts#delete}.
      */
-    public void handOver(Leaver leaver, String successor, Audit.Actor actor) {
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
+    public void handOver(Leaver leaver, Audit.Actor actor) {
+        database.run(connection -> {
             Account person = lock(connection, leaver, actor);
-            Account heir = Accounts.lock(connection, successor);
-            if (heir.isGroup() || heir.isDisabled() || heir.id().equals(person.id())) {
-                throw MALFORMED.because("the successor must be another person, whose account is not disabled");
-            }
+            Account heir = successor(connection, leaver)
+                    .orElseThrow(() -> MALFORMED.because("name the successor who gets the files"));
             Preview preview = preview(connection, person);
             if (preview.hasFiles() && preview.isEncrypted()) {
                 throw SPACE_ENCRYPTED.because("only '" + person.name() + "' has the key of these files; ask them to "
                         + "copy the files to a group, or keep the account, or delete the files");
             }
-            endAccess(connection, person, leaver, actor);
             Audit.recordSuccess(connection, actor, "leave", person.name() + " files=hand-over to=" + heir.name());
             if (preview.hasFiles()) {
                 replaceWithGroup(connection, person, actor);
@@ -122,6 +123,7 @@ public final class Departures {
             } else {
                 delete(connection, person, actor);
             }
+            handOverLinks(connection, leaver, actor);
         });
     }
 
@@ -132,33 +134,28 @@ public final class Departures {
      * @return false if the account is only disabled, because a job is still deleting its files; call again then
      */
     public boolean deleteWithFiles(Leaver leaver, Audit.Actor actor) {
-        return PriorityTransaction.ofAdministrator(database).call(connection -> {
+        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
             Account person = lock(connection, leaver, actor);
+            handOverLinks(connection, leaver, actor);
             if (Spaces.isEmpty(connection, person.name())) {
-                endAccess(connection, person, leaver, actor);
                 delete(connection, person, actor);
                 return true;
             }
             AccountKeys.requireNoLastKeys(person, preview(connection, person).lastKeyOf());
-            disable(connection, person, leaver, actor);
+            disable(connection, person, actor);
             if (SpacePurge.start(connection, person.name())) {
                 Audit.recordSuccess(connection, actor, "leave", person.name() + " files=delete");
             }
             return false;
-        });
+        }));
     }
 
     private static Account lock(Connection connection, Leaver leaver, Audit.Actor actor) throws SQLException {
-        if (leaver.isDistrusted()) {
-            AccessFreeze.withAppointees(connection, leaver.name(), Origins.personBehind(connection, actor));
-        }
-        Account person = Accounts.freezeAndLock(connection, leaver.name());
+        Account person = Accounts.lockWithSpace(connection, leaver.name());
         if (preview(connection, person).isLastAdministrator()) {
             throw WOULD_LOCK_OUT.because("this is the last administrator; appoint another one first");
         }
-        if (actor.account().equals(Optional.of(person.id()))) {
-            throw MALFORMED.because("this is your own account; ask another administrator");
-        }
+        AccountLock.requireOther(connection, person, actor);
         return person;
     }
 
@@ -174,21 +171,24 @@ public final class Departures {
                 Sql.list(row, "last_managed", String.class), lastKeys), person.id()).orElseThrow();
     }
 
-    private static void endAccess(Connection connection, Account person, Leaver leaver, Audit.Actor actor)
-            throws SQLException {
-        Revocation revocation = new Revocation(connection, person.id(), Optional.empty());
-        if (leaver.isDistrusted()) {
-            revocation.endEverything(true);
-            Takeovers.endWithExposures(connection, Sponsor.of(person), false, actor);
-        } else {
-            revocation.endCredentials();
+    private static Optional<Account> successor(Connection connection, Leaver leaver) throws SQLException {
+        if (leaver.successor().isEmpty()) {
+            return Optional.empty();
         }
+        Account heir = Accounts.lock(connection, leaver.successor().get());
+        if (heir.isGroup() || heir.isDisabled() || heir.name().equalsIgnoreCase(leaver.name().strip())) {
+            throw MALFORMED.because("the successor must be another person, whose account is not disabled");
+        }
+        return Optional.of(heir);
     }
 
-    private static void disable(Connection connection, Account person, Leaver leaver, Audit.Actor actor)
-            throws SQLException {
-        endAccess(connection, person, leaver, actor);
-        new AccountUpdate(Optional.empty(), Optional.of(false), Optional.of(true)).applyTo(connection, person, actor);
+    private static void handOverLinks(Connection connection, Leaver leaver, Audit.Actor actor) throws SQLException {
+        LinkOwners.handOver(connection, leaver.links(), successor(connection, leaver).map(Account::id), actor);
+    }
+
+    private static void disable(Connection connection, Account person, Audit.Actor actor) throws SQLException {
+        Accounts.setAdministrator(connection, person.name(), false, actor);
+        AccountLock.apply(connection, person.name(), actor);
     }
 
     private static void delete(Connection connection, Account person, Audit.Actor actor) throws SQLException {

@@ -12,6 +12,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
@@ -108,7 +110,7 @@ public final class Devices {
         Verified verified = verify(signedRequest);
         Request request = verified.request();
         database.run(connection -> {
-            insert(connection, person, request.name(), verified.hash());
+            insert(connection, person, request.name(), verified.hash(), actor);
             Audit.recordSuccess(connection, actor, "connect-device", request.name() + " at " + request.client());
         });
         return verified.hash().id();
@@ -119,7 +121,7 @@ public final class Devices {
         String code = Secret.random();
         CodeHash hash = CodeHash.ofScanCode(code);
         database.run(connection -> {
-            insert(connection, person, NAME_BEFORE_SCAN, hash);
+            insert(connection, person, NAME_BEFORE_SCAN, hash, actor);
             Audit.recordSuccess(connection, actor, "connect-device", NAME_BEFORE_SCAN);
         });
         return new ScanCode(hash.id(), code);
@@ -141,13 +143,14 @@ public final class Devices {
                 row -> new Login(row.getString(1), password), password.hash(), newName, hash.id(), hash.hex()));
     }
 
-    private static void insert(Connection connection, Identity person, String name, CodeHash hash)
+    private static void insert(Connection connection, Identity person, String name, CodeHash hash, Audit.Actor actor)
             throws SQLException {
         Credentials.requireRoom(connection, person.requireSession(), person.requireAccount());
         if (Sql.run(connection, INSERT, hash.id(), person.requireAccount(), name, hash.hex(),
                 CODE_LIFETIME.toString()) == 0) {
             throw ended();
         }
+        Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, hash.id()), actor);
     }
 
     private Verified verify(String signedRequest) {

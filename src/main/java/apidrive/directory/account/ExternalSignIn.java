@@ -6,11 +6,9 @@ import static apidrive.common.problem.Problem.SECOND_FACTOR;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -24,7 +22,9 @@ public final class ExternalSignIn {
     private static final int MAX_DISPLAY_LENGTH = 64;
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
-    private static final String IS_RESET_SINCE = "SELECT FROM directory.account WHERE account = ? AND reset_at > ?";
+    private static final String END_CLOUD_SIGN_INS = """
+            UPDATE directory.store SET allows_sign_in = false
+             WHERE allows_sign_in AND space IN (SELECT space FROM directory.space WHERE account = ?)""";
     /** An address that another account has stays there. */
     private static final String SET_PROFILE = """
             UPDATE directory.account
@@ -36,23 +36,9 @@ public final class ExternalSignIn {
     private ExternalSignIn() {
     }
 
-    /** Returns an account, and locks it against a concurrent password reset. Throws NOT_FOUND. */
+    /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */
     public static Account lock(Connection connection, String name) throws SQLException {
         return Accounts.lock(connection, name);
-    }
-
-    /** Returns the time of the directory's database, which also dates the resets of accounts. */
-    public static Instant now(Connection connection) throws SQLException {
-        return Sql.first(connection, "SELECT now()", row -> Instants.instant(row, 1)).orElseThrow();
-    }
-
-    /** Locks an account. Throws FORBIDDEN if it was reset after {@code beganAt}, a result of {@link #now}. */
-    public static void requireNoResetSince(Connection connection, Account account, Instant beganAt)
-            throws SQLException {
-        lock(connection, account.name());
-        if (Sql.exists(connection, IS_RESET_SINCE, account.id(), beganAt)) {
-            throw FORBIDDEN.because("this account was reset after the sign-in began; sign in again");
-        }
     }
 
     /** Keeps a session from being ended before the transaction commits. Throws UNAUTHENTICATED if it has ended. */
@@ -87,12 +73,13 @@ public final class ExternalSignIn {
 
     /** Ends the password of a locked account, its reset links, its sign-ins with clouds, and its sessions. */
     public static void endOtherSignIns(Connection connection, UUID account) throws SQLException {
-        new Revocation(connection, account, Optional.empty()).endSignIns();
+        Passwords.delete(connection, account, Optional.empty());
+        Sql.run(connection, END_CLOUD_SIGN_INS, account);
     }
 
     /**
      * Sets what an identity provider says of a person; an empty value changes nothing. Returns the account. A new
-     * address gets no reset links, because it could outlast the provider of an intruder.
+     * address gets no reset links, because a password would outlast the person's access at the provider.
      */
     public static Account setProfile(Connection connection, String name, Optional<String> displayName,
             Optional<String> email, Audit.Actor actor) throws SQLException {
@@ -111,10 +98,7 @@ public final class ExternalSignIn {
         return Accounts.get(connection, name);
     }
 
-    /**
-     * Returns a name of at most 56 characters, with a number after it if it is in use, or was in the last 30 days. An
-     * intruder could otherwise replace the robbed account with one of their own, whose link no reset removes.
-     */
+    /** Returns a name of at most 56 characters, with a number after it if it is in use, or was in the last 30 days. */
     public static String freeName(Connection connection, String wanted) throws SQLException {
         String name = wanted;
         for (int number = 2; !AccountNames.mayRegister(connection, name); number++) {

@@ -12,6 +12,8 @@ import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
@@ -36,14 +38,13 @@ public final class Grants {
                 SELECT id FROM directory.credential WHERE account = ? AND application = COALESCE(?::uuid, application)
                 ORDER BY COALESCE(used_at, created_at) DESC OFFSET ?)""";
     private static final String SELECT = """
-            SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at, %s
+            SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at
             FROM directory.credential
             JOIN directory.account AS person USING (account)
             JOIN directory.application ON application.id = credential.application
             JOIN directory.account AS owner ON owner.account = application.owner
             WHERE credential.id = ? AND ends_at > now() AND NOT person.is_disabled AND NOT owner.is_disabled
-              AND NOT person.is_paused AND NOT application.is_suspended"""
-            .formatted(AccessFreeze.column("person.account", "false"));
+              AND NOT person.is_paused""";
     private static final String ROTATE = """
             UPDATE directory.credential SET old_hash = hash, hash = ?, used_at = now(), ends_at = now() + ?::interval
             WHERE id = ? AND hash = ?""";
@@ -89,6 +90,7 @@ public final class Grants {
             Credentials.lockSession(connection, person.requireSession());
             Sql.run(connection, INSERT, code.id(), person.requireAccount(), application.name(), binding.hash(code),
                     CODE_LIFETIME.toString(), application.id(), scope);
+            Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, code.id()), actor);
             Sql.run(connection, DELETE_OLDEST, person.requireAccount(), application.id(), MAX_PER_APPLICATION);
             Sql.run(connection, DELETE_OLDEST, person.requireAccount(), null, MAX_PER_ACCOUNT);
             Audit.recordSuccess(connection, actor, "create-grant", application.name() + ": " + scope);
@@ -138,7 +140,6 @@ public final class Grants {
     }
 
     private static Grant grant(ResultSet row) throws SQLException {
-        AccessFreeze.check(row);
         UUID id = row.getObject(1, UUID.class);
         Identity identity = new Identity(row.getString(2), Optional.of(row.getObject(3, UUID.class)), false,
                 Optional.empty(), Optional.of(id));

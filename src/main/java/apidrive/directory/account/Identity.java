@@ -36,7 +36,7 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
 
     /**
      * Whether a request that begins with the lookup of a path may reuse this identity without authenticating again.
-     * That lookup gives no rights to a revoked or suspended credential, or to a disabled account. It does not notice a
+     * That lookup gives no rights to a revoked credential, or to a disabled account. It does not notice a
      * sign-out or the end of a group's key, and it refuses a former administrator altogether. A credential that
      * expires works for up to {@link #REUSE} longer.
      */

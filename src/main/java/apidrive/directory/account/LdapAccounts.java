@@ -15,7 +15,7 @@ import apidrive.common.sql.Sql;
 public final class LdapAccounts {
     private static final String IS_LINKED = """
             SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
-             WHERE kind = 'ldap' AND account = ? AND NOT is_suspended
+             WHERE kind = 'ldap' AND account = ? AND NOT is_off
             """;
     private static final String KEEP_SESSION = "UPDATE directory.session SET credential = NULL WHERE id = ?::uuid";
     private static final String DELETE_PASSWORD =
@@ -30,14 +30,14 @@ public final class LdapAccounts {
         Sql.run(connection, DELETE_PASSWORD, actor.account().orElseThrow());
     }
 
-    /** Removes a password that a linked account got while the provider was suspended, with its sessions. */
+    /** Removes a password that a linked account got while the provider was turned off, with its sessions. */
     public static void removePassword(Connection connection, Account account, Audit.Actor actor) throws SQLException {
         Accounts.lock(connection, account.name());
         Audit.recordSuccess(connection, actor, "remove-password", account.name());
         Sql.run(connection, DELETE_PASSWORD, account.id());
     }
 
-    /** False while the provider is suspended, so that an administrator can regain an account with a link. */
+    /** False while the provider is turned off, so that an administrator can regain an account with a link. */
     static boolean includes(Connection connection, UUID account) throws SQLException {
         return Sql.exists(connection, IS_LINKED, account);
     }
@@ -50,7 +50,7 @@ public final class LdapAccounts {
         }
     }
 
-    /** Throws FORBIDDEN unless the account is still linked. A suspension of the provider waits for the transaction. */
+    /** Throws FORBIDDEN unless the account is still linked. A change of the provider waits for the transaction. */
     static void requireLinked(Connection connection, Account account) throws SQLException {
         if (Sql.first(connection, IS_LINKED + "FOR NO KEY UPDATE OF provider", row -> true, account.id()).isEmpty()) {
             throw FORBIDDEN.because("single sign-on has just been changed or turned off");

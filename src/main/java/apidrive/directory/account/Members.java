@@ -7,27 +7,20 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.common.batch.RowWriter;
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.TimeLimit;
-import apidrive.directory.RowUsage;
-import apidrive.directory.Spaces;
-import apidrive.directory.origin.LostRights;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.GroupRole;
+import apidrive.directory.share.LinkOwners;
+import apidrive.directory.share.Shares;
 import jakarta.ws.rs.DELETE;
 
 /**
@@ -47,19 +40,13 @@ public final class Members {
             INSERT INTO directory.membership (member, group_id, role) VALUES (?, ?, ?)
                 ON CONFLICT (member, group_id) DO UPDATE SET role = excluded.role""";
     private static final String DELETE = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
-    /** A manager can add any person, and could keep that person locked by waiting for a slow change of its own. */
-    private static final String LIMIT_WAIT = "SELECT " + TimeLimit.lockWaitsAtMost(Duration.ofMillis(400));
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
-    private static final String NOTED_SHARES = """
-            SELECT sum((SELECT count(*) FROM directory.share WHERE subject = 'account ' || team))
-              FROM unnest(?::uuid[]) AS team""";
 
     /** A person in a group. */
     public record Member(String name, String displayName, GroupRole role, boolean isDisabled) {
     }
 
     private final Database database;
-    private final WriteBudget writeBudget = new WriteBudget();
 
     public Members(Database database) {
         this.database = database;
@@ -79,12 +66,12 @@ public final class Members {
 
     /** Adds a person as an editor; a member keeps the role that it has. Throws like {@link #remove}. */
     public void add(String group, String member, Audit.Actor actor) {
-        manage(group, member, actor, connection -> add(connection, group, member, actor));
+        manage(group, actor, connection -> add(connection, group, member, actor));
     }
 
     /** Adds a person with a role, or changes the role of a member. Throws like {@link #remove}. */
     public void set(String group, String member, GroupRole role, Audit.Actor actor) {
-        manage(group, member, actor, connection -> set(connection, group, member, Optional.of(role), actor));
+        manage(group, actor, connection -> set(connection, group, member, Optional.of(role), actor));
     }
 
     /**
@@ -92,19 +79,7 @@ public final class Members {
      * LAST_MANAGER if a manager would leave the group without one.
      */
     public void remove(String group, String member, Audit.Actor actor) {
-        manage(group, member, actor, connection -> set(connection, group, member, Optional.empty(), actor));
-    }
-
-    /** Removes a person like {@link #remove}, and suspends the shares and members that it has added to the group. */
-    public void distrust(String group, String member, Audit.Actor actor) {
-        manage(group, member, actor, connection -> {
-            set(connection, group, member, Optional.empty(), actor);
-            int space = Sql.first(connection, SPACE, row -> row.getInt(1), Accounts.get(connection, group).id())
-                    .orElseThrow();
-            UUID account = Accounts.lock(connection, member).id();
-            Suspension.ofFormerMember(connection, account, space);
-            deleteOrigins(connection, Optional.of(space), account);  // a suspended member had no role to remove
-        });
+        manage(group, actor, connection -> set(connection, group, member, Optional.empty(), actor));
     }
 
     /** Adds a person to a group as an editor. A member keeps the role that it has. */
@@ -116,8 +91,8 @@ public final class Members {
     }
 
     /**
-     * Gives a person a role in a group; an empty role removes the person from the group. The group inherits the shares
-     * of a person who can no longer share there, and what a former manager has set up is suspended.
+     * Gives a person a role in a group; an empty role removes the person from the group. Below the role of an editor,
+     * the person's links there stop.
      */
     public static void set(Connection connection, String groupName, String memberName, Optional<GroupRole> role,
             Audit.Actor actor) throws SQLException {
@@ -126,70 +101,33 @@ public final class Members {
         if (!group.isGroup() || member.isGroup()) {
             throw MALFORMED.because("only a group has members, and only a person can be a member");
         }
-        Optional<GroupRole> seen = role(connection, group, member.id());
-        if (seen.equals(role)) {
+        Accounts.lock(connection, memberName);
+        Optional<GroupRole> old = role(connection, group, member.id());
+        if (old.equals(role)) {
             return;
         }
-        boolean isByManager = actor.session().isPresent() && !actor.isAdministrator();
-        if (isLower(role, seen) && isByManager) {
-            Spaces.stopChanges(connection, group.name());  // a manager must not stop the person's other spaces
-        } else if (isLower(role, seen)) {
-            Spaces.lockForRevocation(connection, member.id());
-        }
-        Accounts.lock(connection, memberName);
-        if (isByManager) {
-            Sql.run(connection, LIMIT_WAIT);
-        }
-        Optional<GroupRole> old = role(connection, group, member.id());
+        Origins.Target membership = new Origins.Target(OriginKind.MEMBER, member.id(),
+                Sql.first(connection, SPACE, row -> row.getInt(1), group.id()));
         if (role.isPresent()) {
             Sql.run(connection, SET, member.id(), group.id(), role.get().text());
         } else {
             Sql.run(connection, DELETE, member.id(), group.id());
+            Origins.delete(connection, membership);
         }
-        Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
         if (isLower(role, old)) {
-            LostRights.suspend(connection, member.id(), space, actor);
+            Shares.deleteGivenToSelf(connection, member.id());
+            LinkOwners.noteStopped(connection, member.id());
+        } else {
+            Origins.record(connection, membership, actor);
         }
-        recordOrigin(connection, space, member.id(), old, role, actor);
         Audit.recordSuccess(connection, actor,
                 role.isEmpty() ? "remove-member" : old.isEmpty() ? "add-member" : "change-role",
                 group.name() + " " + member.name() + role.map(given -> " " + given.text()).orElse(""));
     }
 
-    /**
-     * Returns the bytes that the change of one member in each of these groups writes. A trigger marks each entry that
-     * is shared with the group as changed.
-     */
-    public static long writtenBytes(Connection connection, List<UUID> groups) throws SQLException {
-        return RowUsage.ROW_BYTES * Sql.first(connection, NOTED_SHARES, row -> row.getLong(1),
-                Sql.array(connection, "uuid", groups, id -> id)).orElseThrow();
-    }
-
-    /** A lower role keeps its origins: an intruder could otherwise hide a member from the reset by lowering it. */
-    private static void recordOrigin(Connection connection, Optional<Integer> space, UUID member,
-            Optional<GroupRole> old, Optional<GroupRole> role, Audit.Actor actor) throws SQLException {
-        if (old.isEmpty() || role.isEmpty()) {
-            deleteOrigins(connection, space, member);
-        }
-        if (isLower(old, role)) {
-            OriginKind kind = actor.isAdministrator() ? OriginKind.MEMBER : OriginKind.ROLE;
-            Origins.record(connection, new Origins.Target(kind, member, space), actor);
-        }
-    }
-
-    private static void deleteOrigins(Connection connection, Optional<Integer> space, UUID member)
-            throws SQLException {
-        Origins.delete(connection, new Origins.Target(OriginKind.MEMBER, member, space));
-        Origins.delete(connection, new Origins.Target(OriginKind.ROLE, member, space));
-    }
-
-    /**
-     * The lock on the group makes its managers take turns, so that two cannot each rely on the other to stay. A
-     * manager's transaction has no priority: a stolen session could otherwise cancel the reset of its account.
-     */
-    private void manage(String groupName, String member, Audit.Actor actor, Database.Step change) {
-        UUID id = database.autocommit(connection -> require(connection, groupName, actor, GroupRole.MANAGER)).id();
-        Database.Step step = connection -> {
+    /** The lock on the group makes its managers take turns, so that two cannot each rely on the other to stay. */
+    private void manage(String groupName, Audit.Actor actor, Database.Step change) {
+        database.run(connection -> {
             Accounts.lock(connection, groupName);
             Account group = require(connection, groupName, actor, GroupRole.MANAGER);
             change.on(connection);
@@ -197,17 +135,7 @@ public final class Members {
                 throw LAST_MANAGER.because("you are the last manager of this group; make another member a manager "
                         + "first");
             }
-        };
-        if (actor.isAdministrator()) {
-            PriorityTransaction.ofAdministrator(database).run(step);
-        } else {
-            long bytes = database.autocommit(connection -> writtenBytes(connection, List.of(id)) + RowUsage.ROW_BYTES
-                    * LostRights.rowsOfLostRole(connection, Accounts.get(connection, member).id(), id));
-            RowWriter writer = RowWriter.ofAccount(actor.name());
-            writeBudget.await(writer);
-            writeBudget.add(writer, bytes);  // first, because a change that is rolled back has written too
-            database.run(step);
-        }
+        });
     }
 
     /** Returns a group in which the actor has this role, or that it administers. */

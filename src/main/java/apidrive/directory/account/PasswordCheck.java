@@ -1,7 +1,6 @@
 package apidrive.directory.account;
 
 import java.text.Normalizer;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -19,8 +18,8 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     private static final String SELECT =
             "SELECT id, hash FROM directory.credential WHERE account = ? AND kind = 'password'";
 
-    /** An account whose password was right. It has either a stored credential, or the time of asking the source. */
-    record Verified(Account account, Optional<UUID> credential, Optional<Instant> askedAt) {
+    /** An account whose password was right. It has no credential if the source has verified the password. */
+    record Verified(Account account, Optional<UUID> credential) {
     }
 
     private record Stored(UUID id, String hash) {
@@ -32,8 +31,7 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
      */
     Optional<Verified> verify(String typedName, String password, String client) {
         Accounts accounts = new Accounts(database);
-        Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName))
-                .or(() -> EmailAddresses.findSuspended(database, typedName).flatMap(accounts::findById));
+        Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
         BooleanSupplier isKnownAddress = () -> account.isPresent() && Audit.hasSignedIn(database, name, client);
         return throttle.attempt("account " + name, client, isKnownAddress, () -> {
@@ -51,14 +49,12 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
     private Optional<Verified> verifyStored(Account account, String password) {
         return database.first(SELECT, row -> new Stored(row.getObject(1, UUID.class), row.getString(2)), account.id())
                 .filter(stored -> Argon2Hash.matches(stored.hash(), normalize(password)))
-                .map(stored -> new Verified(account, Optional.of(stored.id()), Optional.empty()));
+                .map(stored -> new Verified(account, Optional.of(stored.id())));
     }
 
     private Optional<Verified> verifyAtSource(String name, String password, String client) {
         hash(password);  // so that the response time does not reveal whether the account exists
-        Instant askedAt = database.autocommit(ExternalSignIn::now);
-        return source.verify(name, password, client, askedAt)
-                .map(account -> new Verified(account, Optional.empty(), Optional.of(askedAt)));
+        return source.verify(name, password, client).map(account -> new Verified(account, Optional.empty()));
     }
 
     /** Returns what is stored of a password. */

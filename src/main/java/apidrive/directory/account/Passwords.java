@@ -17,8 +17,6 @@ import java.util.function.Predicate;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
-import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.Sponsor;
 import apidrive.directory.secret.CommonPasswords;
 
 /**
@@ -32,10 +30,10 @@ public final class Passwords {
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers)
             VALUES (gen_random_uuid(), ?, 'password', 'password', ?, true) RETURNING id""";
-    private static final String MOVE_SESSION = "UPDATE directory.session SET credential = ? WHERE id = ?";
-
-    /** What a new password ends. */
-    private enum Ending { OTHER_SESSIONS, ALL_SESSIONS, EVERYTHING }
+    private static final String DELETE =
+            "DELETE FROM directory.credential WHERE account = ? AND kind IN ('password', 'link')";
+    private static final String DETACH_SESSION = "UPDATE directory.session SET credential = NULL WHERE id = ?::uuid";
+    private static final String ATTACH_SESSION = "UPDATE directory.session SET credential = ? WHERE id = ?::uuid";
 
     private final Database database;
     private final LoginThrottle throttle;
@@ -72,7 +70,6 @@ public final class Passwords {
         }
         return database.inTransaction(connection -> {
             if (verified.credential().isEmpty()) {
-                ExternalSignIn.requireNoResetSince(connection, account, verified.askedAt().orElseThrow());
                 LdapAccounts.requireLinked(connection, account);
             }
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "sign-in",
@@ -117,16 +114,13 @@ public final class Passwords {
     }
 
     /**
-     * Changes the password, and ends all sessions: also that of the caller, because an intruder may have a copy of it.
-     * Cloud accounts no longer sign in, because an intruder may have connected them. Throws FORBIDDEN if the old
-     * password is wrong.
-     *
-     * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does
+     * Changes the password, and ends the account's password links and sessions, also that of the caller. Throws
+     * FORBIDDEN if the old password is wrong.
      */
-    public void change(Identity identity, String oldPassword, String password, boolean endsEverything, String client) {
+    public void change(Identity identity, String oldPassword, String password, String client) {
         requireStrong(password, identity.name());
         confirm(identity, oldPassword, client);
-        replace(identity, password, endsEverything ? Ending.EVERYTHING : Ending.ALL_SESSIONS, client);
+        replace(identity, password, Optional.empty(), client);
     }
 
     /**
@@ -137,7 +131,7 @@ public final class Passwords {
         requireStrong(password, identity.name());
         oldPassword.ifPresentOrElse(old -> confirm(identity, old, client),
                 () -> requireRecent(identity, kind -> kind == Sessions.Kind.KEY));
-        replace(identity, password, Ending.OTHER_SESSIONS, client);
+        replace(identity, password, identity.session(), client);
     }
 
     private void requireRecent(Identity identity, Predicate<Sessions.Kind> isAllowed) {
@@ -147,40 +141,22 @@ public final class Passwords {
                 .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
     }
 
-    private void replace(Identity identity, String password, Ending ending, String client) {
+    private void replace(Identity identity, String password, Optional<UUID> keptSession, String client) {
         String hash = hash(password);
-        Database.Work<Void> change = connection -> {
-            Account account = Accounts.lockForRevocation(connection, identity.name());
-            Credentials.lockSession(connection, identity.session().orElseThrow());
-            UUID id = insert(connection, account, hash);
-            if (ending == Ending.OTHER_SESSIONS) {
-                Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
-            }
-            Revocation revocation = new Revocation(connection, account.id(), Optional.of(id));
-            if (ending == Ending.EVERYTHING) {
-                revocation.endEverything(false);
-                suspendAppointees(connection, account, Optional.empty(), client);
-            } else {
-                revocation.endSignIns();
-            }
-            Audit.recordSuccess(connection, Audit.Actor.of(account, client), "change-password",
-                    account.name() + (ending == Ending.EVERYTHING ? " and end everything else" : ""));
-            return null;
-        };
-        PriorityTransaction transaction = new PriorityTransaction(database, identity);
-        if (ending == Ending.EVERYTHING) {
-            transaction.callOwnReset(identity.name(), Optional.empty(), change);
-        } else {
-            transaction.call(change);
-        }
+        database.run(connection -> {
+            Account account = Accounts.lock(connection, identity.name());
+            Credentials.lockSession(connection, identity.requireSession());
+            delete(connection, account.id(), keptSession);
+            Sql.run(connection, ATTACH_SESSION, insert(connection, account, hash), keptSession.orElse(null));
+            Audit.recordSuccess(connection, Audit.Actor.of(account, client), "change-password", account.name());
+        });
     }
 
-    /** The reset of a former administrator suspends none, because no administrator might be left to review them. */
-    private static void suspendAppointees(Connection connection, Account account, Optional<UUID> issuer, String client)
-            throws SQLException {
-        if (account.isAdministrator()) {
-            Exposures.endWithAppointees(connection, Sponsor.of(account), issuer, Audit.Actor.of(account, client));
-        }
+    /** Deletes the password of an account whose row is locked, with its password links and sessions. */
+    static void delete(Connection connection, UUID account, Optional<UUID> keptSession) throws SQLException {
+        Sessions.signOutAll(connection, account, keptSession);
+        Sql.run(connection, DETACH_SESSION, keptSession.orElse(null));
+        Sql.run(connection, DELETE, account);
     }
 
     /** The invitations and reset links, which {@link #useLink} accepts. */
@@ -189,46 +165,27 @@ public final class Passwords {
     }
 
     /**
-     * Sets the password through a link, and opens a session. All other sessions and credentials of the account end,
-     * and what it has set up is suspended, because an intruder may have created them. The first password of
-     * {@link AccountNames#OF_SETTINGS} is no such reset: programs use that account before any person does. Throws
-     * UNAUTHENTICATED if the link has ended.
-     *
-     * @param code of the second factor; a mailed link throws SECOND_FACTOR without it, and changes nothing
+     * Sets the password through a link, and opens a session. The account's other sessions and password links end;
+     * nothing else does. Throws UNAUTHENTICATED if the link has ended, and SECOND_FACTOR if the account has one, and
+     * {@code code} is missing or wrong.
      */
     public Sessions.Opened useLink(String token, String password, Optional<String> code, Sessions.Device device) {
         Credential link = links.find(token);
         Account owner = new Accounts(database).findByName(link.identity().name()).orElseThrow(PasswordLinks::ended);
         requireStrong(password, owner.name(), owner.displayName());
-        boolean needsCode = link.isMailed() && owner.hasSecondFactor();
-        if (needsCode) {
+        if (owner.hasSecondFactor()) {
             factors.verify(owner, code, device.client());
         }
         String hash = hash(password);
-        Optional<UUID> spared = database.autocommit(connection -> Origins.holder(connection, link.id()));
-        PriorityTransaction transaction = new PriorityTransaction(database, owner.name(), owner.isAdministrator());
-        return transaction.callOwnReset(owner.name(), spared, connection -> {
-            Account account = Accounts.lockForRevocation(connection, link.identity().name());
-            Optional<UUID> issuer = Origins.holder(connection, link.id());
-            TakeoverRecords.addPassword(connection, account, link);
+        return database.inTransaction(connection -> {
+            Account account = Accounts.lock(connection, owner.name());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw PasswordLinks.ended();
             }
-            LdapAccounts.refuse(connection, account);  // before the reset, which can remove the link to LDAP
-            if (!link.isMailed()) {
-                SecondFactors.delete(connection, account.id());
-            } else if (!needsCode) {
+            if (!owner.hasSecondFactor()) {
                 SecondFactors.requireNone(connection, account.id());  // it may have been set up meanwhile
             }
-            Revocation revocation = new Revocation(connection, account.id(), Optional.empty());
-            if (account.name().equals(AccountNames.OF_SETTINGS) && !account.hasPassword()) {
-                revocation.endSignIns();
-            } else {
-                // An intruder may have created the account again with their own address, and forwarded its link.
-                revocation.endEverything(link.isMailed() && !Audit.wasDeletedLately(connection, account.name()));
-            }
-            suspendAppointees(connection, account, issuer, device.client());
-            Exposures.recordPasswordIfLinked(connection, account.id());
+            delete(connection, account.id(), Optional.empty());
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });

@@ -5,7 +5,7 @@ import java.time.Instant;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.directory.origin.PolicyOrigins;
+import apidrive.directory.origin.Origins;
 
 /** Deletes expired credentials, sessions, lock-outs, audit rows and origins of the policy. */
 public final class SessionExpiry implements Job {
@@ -35,7 +35,7 @@ public final class SessionExpiry implements Job {
         new Sessions(database).deleteExpired();
         throttle.deleteOld(now);
         Audit.deleteOld(database);
-        PolicyOrigins.deleteOld(database);
+        Origins.deleteOld(database);
         return INTERVAL;
     }
 }

@@ -20,10 +20,7 @@ import apidrive.common.text.UpperCase;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 
-/**
- * The sessions of browsers, which send a cookie, and of programs, which have a refresh token. Opening or finding one
- * throws BUSY while its account is being reset. Thread-safe.
- */
+/** The sessions of browsers, which send a cookie, and of programs, which have a refresh token. Thread-safe. */
 public final class Sessions {
     /** How long the session of a browser lasts at most. */
     public static final Duration BROWSER_LIFETIME = Duration.ofHours(12);
@@ -37,14 +34,13 @@ public final class Sessions {
 
     private static final int MAX_PER_ACCOUNT = 1_000;
 
-    /** A reset locks the account before its sessions, and must not lose a deadlock. */
     private static final String LOCK_ACCOUNT =
             "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
-    /** Instead of the account, which the slow changes of other people can lock, such as a manager's reset. */
+    /** Instead of the account, so that a sign-in does not wait for a slow change of its groups. */
     private static final String LOCK_PASSWORD =
             "SELECT FROM directory.credential WHERE account = ?::uuid AND kind = 'password' FOR NO KEY UPDATE";
     private static final String NEEDS_PROVIDER = """
-            SELECT is_paused OR EXISTS (SELECT FROM directory.provider WHERE is_only_way_in AND NOT is_suspended)
+            SELECT is_paused OR EXISTS (SELECT FROM directory.provider WHERE is_only_way_in AND NOT is_off)
               FROM directory.account WHERE account = ?::uuid""";
     private static final String SET_PROVIDER = "UPDATE directory.session SET provider = ? WHERE id = ?";
     /** Inserts nothing if the credential has been deleted since it was checked. */
@@ -59,11 +55,10 @@ public final class Sessions {
             SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
                    host(client) AS address, user_agent, session.created_at, used_at,
                    account IS NOT NULL AND session.provider IS DISTINCT FROM 'oidc' AND %s AS needs_second_factor,
-                   %s, %s
+                   %s
               FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
-            """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN,
-                    AccessFreeze.column("COALESCE(account, creator)", "is_administrator IS NOT FALSE"));
+            """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String BY_REFRESH_TOKEN = SELECT + "AND ? IN (id, request) AND kind = 'program'";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
@@ -84,20 +79,15 @@ public final class Sessions {
     private static final String DELETE_REPLAYED = "DELETE FROM directory.session WHERE id = ? AND old_hash = ?";
     private static final String DELETE = """
             DELETE FROM directory.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
-    /** A stolen session could otherwise end each new one, before the owner can reset the account with it. */
-    private static final String IS_PROTECTED = """
-            SELECT FROM directory.session AS other
-             WHERE id = ? AND account = ?::uuid AND created_at > now() - ?::interval AND NOT EXISTS (
-                   SELECT FROM directory.session WHERE id = ? AND created_at >= other.created_at)""";
-    /** The lock makes the reset of the creator wait, so that it finds the new session. */
     private static final String LOCK_TOKEN = """
             SELECT origin.account FROM directory.credential LEFT JOIN directory.origin ON token = id
-             WHERE id = ? AND NOT is_suspended FOR NO KEY UPDATE OF credential""";
+             WHERE id = ? FOR NO KEY UPDATE OF credential""";
     private static final String SET_CREATOR = "UPDATE directory.session SET creator = ?::uuid WHERE id = ?";
     private static final String DELETE_ALL =
             "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
-    private static final String DELETE_ENDED = """
-            DELETE FROM directory.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
+    private static final String DELETE_CREATED_BY = "DELETE FROM directory.session WHERE creator = ?";
+    /** An idle session admits no new request, but its row stays: it may be idle because of a long transfer. */
+    private static final String DELETE_ENDED = "DELETE FROM directory.session WHERE ends_at <= now()";
 
     /** How a client uses the secret of its session. */
     public enum Kind {
@@ -275,17 +265,9 @@ public final class Sessions {
         return database.rows(OF_ACCOUNT, Sessions::session, account);
     }
 
-    /**
-     * Ends a session of this account, or one without an account. Returns false if there is no such session. Throws
-     * FORBIDDEN if it has signed in during the last five minutes, and later than the session of the actor.
-     */
+    /** Ends a session of this account, or one without an account. Returns false if there is no such session. */
     public boolean signOut(Optional<UUID> account, UUID id, Audit.Actor actor) {
         return database.inTransaction(connection -> {
-            if (actor.session().isPresent() && Sql.exists(connection, IS_PROTECTED, id,
-                    account.orElse(null), RECENT_SIGN_IN.toString(), actor.session().get())) {
-                throw FORBIDDEN.because("this session is newer than yours; to end it in its first five minutes, "
-                        + "sign in again");
-            }
             boolean isEnded = Sql.run(connection, DELETE, id, account.orElse(null)) == 1;
             if (isEnded) {
                 Audit.add(connection, actor, "sign-out", actor.name(), Audit.DONE);  // its own session may be gone
@@ -300,12 +282,16 @@ public final class Sessions {
         Sql.run(connection, DELETE_ALL, account, spared.orElse(null));
     }
 
+    /** Ends the sessions that were opened with the tokens and links of the drive that an account has created. */
+    static void signOutCreatedBy(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_CREATED_BY, account);
+    }
+
     void deleteExpired() {
         database.update(DELETE_ENDED);
     }
 
     private static Session session(ResultSet row) throws SQLException {
-        AccessFreeze.check(row);
         UUID id = row.getObject("id", UUID.class);
         Identity identity = new Identity(row.getString("name"),
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),

@@ -134,7 +134,6 @@ public final class ConnectionShares {
         boolean isOverdue = System.nanoTime() - startNanos > maxNanos;
         return switch (Client.WAIT.get()) {
             case LIMITED -> isOverdue || client.filter(Client::mustStop).isPresent();
-            case UNTIL_CANCELLED -> isOverdue && client.filter(Client::isCancelled).isPresent();
             case UNLIMITED -> false;
         };
     }

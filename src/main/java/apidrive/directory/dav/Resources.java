@@ -51,9 +51,9 @@ public final class Resources {
                    SELECT bool_or(may_see) AS may_see, bool_or(may_read) AS may_read, bool_or(may_add) AS may_add,
                           bool_or(may_change) AS may_change, bool_or(may_delete) AS may_delete
                      FROM unnest(?::text[]) AS own (subject), LATERAL (
-                          SELECT * FROM directory.right
+                          SELECT * FROM directory.right_in_force
                            WHERE space = page.space AND entry = page.entry AND subject = own.subject
-                             AND (ends_at IS NULL OR ends_at > now()) OFFSET 0) AS given) AS granted
+                          OFFSET 0) AS given) AS granted
              ORDER BY page.key""".formatted(FileRows.joinCurrent(FileRows.LISTED_COLUMNS), FolderTotal.JOIN);
     /** Hashes of the keys in a folder that have locks. The locks themselves can have megabytes. */
     private static final String LOCKED = """

@@ -28,7 +28,7 @@ public record LostChanges(long files, long audited, List<String> revocations) {
              UNION ALL
             SELECT at, action, subject FROM directory.audit
              WHERE at >= ? AND outcome = 'done'
-               AND action ~ '^(revoke|remove|delete|change|block|set-password|lock-out|review)'
+               AND action ~ '^(revoke|remove|delete|change|block|set-password|lock-)'
              ORDER BY at""";
 
     public static LostChanges since(Database directory, Instant dump) {

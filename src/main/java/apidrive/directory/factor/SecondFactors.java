@@ -20,7 +20,6 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Sessions;
-import apidrive.directory.account.TakeoverRecords;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
@@ -99,6 +98,7 @@ public final class SecondFactors {
     public List<String> confirm(Audit.Actor owner, String code) {
         return withCode(owner, code, false, (connection, factor) -> {
             Audit.recordSuccess(connection, owner, "add-second-factor", owner.name());
+            Origins.record(connection, Origins.Target.of(OriginKind.SECOND_FACTOR, factor.account()), owner);
             Sessions.signOutAll(connection, factor.account(), owner.session());
             return factor.confirm(connection);
         });
@@ -108,6 +108,7 @@ public final class SecondFactors {
     public List<String> renewRecoveryCodes(Audit.Actor owner, String code) {
         return withCode(owner, code, true, (connection, factor) -> {
             Audit.recordSuccess(connection, owner, "renew-recovery-codes", owner.name());
+            Origins.record(connection, Origins.Target.of(OriginKind.SECOND_FACTOR, factor.account()), owner);
             return factor.confirm(connection);
         });
     }
@@ -127,8 +128,7 @@ public final class SecondFactors {
             if (!delete(connection, account.id())) {
                 throw NOT_FOUND.because(account.name() + " has no second factor");
             }
-            TakeoverRecords.addChangedSignIn(connection, account.id(),
-                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), administrator));
+            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), administrator);
             Audit.recordSuccess(connection, administrator, REMOVE, account.name());
             Sessions.signOutAll(connection, account.id(), Optional.empty());
         });
@@ -148,7 +148,8 @@ public final class SecondFactors {
     }
 
     /** Deletes a factor in the caller's transaction, which has locked the account. Returns whether there was one. */
-    public static boolean delete(Connection connection, UUID account) throws SQLException {
+    private static boolean delete(Connection connection, UUID account) throws SQLException {
+        Origins.delete(connection, Origins.Target.of(OriginKind.SECOND_FACTOR, account));
         return Sql.run(connection, DELETE, account) == 1;
     }
 

@@ -1,6 +1,7 @@
 package apidrive.directory.key;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
@@ -33,7 +34,7 @@ import apidrive.directory.secret.Secret;
 public final class JoinTokens {
     private static final String ADVICE = "; create a new one on the admin page or with 'apidrive join-token'";
     private static final String DIRECTORY = "SELECT id FROM directory.identity";
-    /** A used token stays as long as the audit log, so that a reset shows its server. */
+    /** A used token stays as long as the audit log, so that a review shows its server. */
     private static final String DELETE_OLD = """
             WITH old AS (
                 DELETE FROM directory.join_token
@@ -46,6 +47,7 @@ public final class JoinTokens {
     private static final String FIND = """
             SELECT is_for_storage, ends_at <= now(), used_by FROM directory.join_token WHERE hash = ? FOR UPDATE""";
     private static final String USE = "UPDATE directory.join_token SET used_by = ? WHERE hash = ?";
+    private static final String REVOKE = "DELETE FROM directory.join_token WHERE id = ? AND used_by IS NULL";
 
     /** A new token, which cannot be read again later. */
     public record Created(JoinToken token, Instant endsAt) {
@@ -84,6 +86,15 @@ public final class JoinTokens {
         });
     }
 
+    /** Deletes a token in the caller's transaction. Throws MALFORMED if a server has used it. */
+    public static void revoke(Connection connection, UUID id, Audit.Actor actor) throws SQLException {
+        if (Sql.run(connection, REVOKE, id) == 0) {
+            throw MALFORMED.because("a server has joined with this token; an operator must expel the server");
+        }
+        Origins.delete(connection, Origins.Target.of(OriginKind.JOIN_TOKEN, id));
+        Audit.recordSuccess(connection, actor, "revoke-join-token", id.toString());
+    }
+
     /**
      * Uses up a token. Throws FORBIDDEN if it is unknown, has expired, or was used by another node.
      *
@@ -99,8 +110,8 @@ public final class JoinTokens {
             throws SQLException {
         Row row = Sql.first(connection, FIND,
                 found -> new Row(found.getBoolean(1), found.getBoolean(2), found.getObject(3, UUID.class)), hash)
-                .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it is of another drive, or older "
-                        + "than the drive's keys, its last restore, or a password reset of its creator" + ADVICE));
+                .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it was revoked, is of another "
+                        + "drive, or is older than the drive's keys or its last restore" + ADVICE));
         if (row.hasEnded()) {
             throw FORBIDDEN.because("the join token has expired, because it is more than an hour old" + ADVICE);
         }

@@ -87,7 +87,7 @@ public final class LdapSetup {
             throw MALFORMED.because("look up at most " + MAX_NAMES + " names at a time");
         }
         LdapProvider provider = providers.findActive(LDAP).map(LdapProvider::new)
-                .orElseThrow(() -> NOT_FOUND.because("LDAP is not set up, or is suspended"));
+                .orElseThrow(() -> NOT_FOUND.because("LDAP is not set up, or is turned off"));
         database.run(connection -> Audit.recordSuccess(connection, actor, "look-up-people", String.join(" ", names)));
         List<String> unknown = new ArrayList<>();
         ProviderLinks links = new ProviderLinks(database);

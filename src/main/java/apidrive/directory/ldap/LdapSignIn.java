@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.PROVIDER_FAILED;
 import static apidrive.directory.provider.ProviderKind.LDAP;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -46,12 +45,12 @@ public final class LdapSignIn implements PasswordSource {
 
     /** Throws PROVIDER_FAILED and BUSY; after a right password also what {@link ProviderAccounts#admit} does. */
     @Override
-    public Optional<Account> verify(String name, String password, String client, Instant askedAt) {
+    public Optional<Account> verify(String name, String password, String client) {
         return providers.findActive(LDAP).map(LdapProvider::new).flatMap(provider -> {
             Optional<Link> link = new Accounts(database).findByName(name).flatMap(account ->
                     links.of(account.id()).stream().filter(one -> one.kind() == LDAP).findFirst());
             return bulkhead.run(() -> authenticate(provider, name, link, password))
-                    .map(person -> new ProviderAccounts(database).admit(provider.stored(), person, client, askedAt));
+                    .map(person -> new ProviderAccounts(database).admit(provider.stored(), person, client));
         });
     }
 

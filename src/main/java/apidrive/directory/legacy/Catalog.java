@@ -49,10 +49,9 @@ public final class Catalog {
                    ARRAY(SELECT tag FROM directory.entry_tag
                           WHERE space = chosen.space AND entry = chosen.entry ORDER BY tag) AS tags,
                    ARRAY(SELECT name
-                           FROM directory.share JOIN directory.right USING (space, entry, subject)
+                           FROM directory.share JOIN directory.right_in_force USING (space, entry, subject)
                            JOIN directory.account ON account = substring(subject FROM '^account (.*)')::uuid
                           WHERE ? AND space = chosen.space AND entry = chosen.entry
-                            AND (ends_at IS NULL OR ends_at > now()) AND (may_see OR may_add)
                           ORDER BY name) AS shared_with,
                    (SELECT COALESCE(jsonb_object_agg(name, count), '{}')::text FROM (
                         SELECT CASE WHEN kind = 'server' THEN '' ELSE store.name END AS name, count(*)

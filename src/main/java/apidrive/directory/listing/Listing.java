@@ -2,7 +2,6 @@ package apidrive.directory.listing;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,10 +32,6 @@ public final class Listing {
               FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version < ? AND %s
              ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
-
-    /** {@code reset_at} is set in a transaction, which may have committed minutes later. */
-    private static final String ANY_RESET = """
-            SELECT FROM directory.account WHERE reset_at > now() - ?::interval - interval '10 minutes' LIMIT 1""";
 
     /**
      * A version without metadata, and who wrote it. Anonymous callers get no name.
@@ -126,12 +121,6 @@ public final class Listing {
     /** Returns the path of the file or folder with this {@linkplain Entry#id id}, at or below {@code within}. */
     public FilePath path(FilePath within, long id, Caller caller) {
         return database.inSnapshot(connection -> PathLookup.pathOf(connection, within, id, caller));
-    }
-
-    /** Whether any account was reset within this time, and the caller may no longer read at this path. */
-    public boolean isLostAfterReset(FilePath file, Caller caller, Duration within) {
-        return database.first(ANY_RESET, row -> true, within.toString()).isPresent() && !database.inSnapshot(
-                connection -> PathLookup.find(connection, file, caller)).rights().has(Right.READ);
     }
 
     /** Returns who wrote a version of a file; empty for anonymous callers. */

@@ -25,9 +25,9 @@ public final class ChangeTable {
     /** Lists the files only if a webhook needs them. A later reader could not: they may be gone by then. */
     private static final String INSERT = """
             INSERT INTO directory.change (at, logged_at, actor, client, space, action, entry, is_folder, path, folders,
-                                          old_path, old_folders, detail, objects)
+                                          old_path, old_folders, detail, account, credential, objects)
             SELECT ?, clock_timestamp(), actor, client::cidr, space, action, entry, is_folder, path, folders::bigint[],
-                   old_path, old_folders::bigint[], detail,
+                   old_path, old_folders::bigint[], detail, account, credential,
                    CASE WHEN NOT directory.is_watched(space, path, old_path) THEN NULL
                         WHEN removed IS NOT NULL
                         THEN concat('[', json_build_array('', removed, NULL, NULL, is_marker), ']')
@@ -35,9 +35,9 @@ public final class ChangeTable {
                         WHEN action IN ('write', 'copy', 'move', 'restore', 'trash', 'delete')
                         THEN directory.list_objects(space, entry, (folders::bigint[] || entry)[2], action, ?) END
               FROM unnest(?::text[], ?::text[], ?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[],
-                          ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::boolean[])
+                          ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::boolean[], ?::uuid[], ?::uuid[])
                    AS event (actor, client, space, action, entry, is_folder, path, folders, old_path, old_folders,
-                             detail, removed, is_marker)
+                             detail, removed, is_marker, account, credential)
             RETURNING octet_length(objects)""";
     /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
     private static final String MAY_DELETE = """
@@ -89,7 +89,9 @@ public final class ChangeTable {
                 Sql.array(connection, "text", events, event -> event.detail().orElse(null)),
                 Sql.array(connection, "text", events, event -> event.removal().map(Removal::versionId).orElse(null)),
                 Sql.array(connection, "boolean", events,
-                        event -> event.removal().filter(Removal::isNewMarker).isPresent()));
+                        event -> event.removal().filter(Removal::isNewMarker).isPresent()),
+                Sql.array(connection, "uuid", rows, row -> row.caller().account().orElse(null)),
+                Sql.array(connection, "uuid", rows, row -> row.caller().actor().signIn().orElse(null)));
     }
 
     /** Makes room in a space: keeps 30 days and the time of its history, or in a public space one day. */

@@ -40,8 +40,8 @@ public final class VisibleLog {
     /** For each entry that is shared with the caller: since when. Shares without a limit are left out. */
     private static final String STARTS = """
             SELECT jsonb_object_agg(entry, created_at ORDER BY created_at DESC)
-              FROM directory.share JOIN directory.right USING (space, entry, subject)
-             WHERE subject = ANY (?) AND space = ? AND may_see AND (ends_at IS NULL OR ends_at > now())
+              FROM directory.share JOIN directory.right_in_force USING (space, entry, subject)
+             WHERE subject = ANY (?) AND space = ? AND may_see
                AND %s""".formatted(Subjects.HAS_SHARE_LIMIT);
     /** As text: PostgreSQL 13 returns a double, which the driver prints differently once a statement is prepared. */
     private static final String EACH_START =

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Action;
@@ -17,7 +16,6 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.FileWrite;
 import apidrive.directory.FolderRows;
-import apidrive.directory.MoveOrCopy;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -37,8 +35,6 @@ import apidrive.directory.right.Right;
  * @param isOverwrite whether a file at the new path gets a new version; otherwise the move throws FILE_EXISTS
  */
 public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
-    private record Arrival(Event event, List<UUID> shares) {
-    }
 
     /** Whether a move between these paths needs this class. */
     public static boolean applies(FilePath from, FilePath to) {
@@ -62,17 +58,14 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         Found folder = target.destinationFolder(to);
         target.requireUnencrypted();
         Optional<Long> existing = EntryRows.find(target.connection(), folder.space(), folder.last(), to.key());
-        Arrival arrival = existing.isPresent() ? new Arrival(overwrite(target, moved, folder), List.of())
-                : add(target, moved, folder);
+        Event arrival = existing.isPresent() ? overwrite(target, moved, folder) : add(target, moved, folder);
         source.leaveInTrash(moved);
         source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
-        target.log(arrival.event().withDetail(Event.OTHER_SPACE));
-        MoveOrCopy.recordArrival(target, EntryPath.of(folder), List.of(), List.of());
+        target.log(arrival.withDetail(Event.OTHER_SPACE));
         TimeLimit.runDeferredTriggers(target.connection());  // default retention can take minutes
-        MovedShares.lockAccounts(target.connection(), arrival.shares());
     }
 
-    private Arrival add(Change target, ChangeTarget moved, Found folder) throws SQLException {
+    private Event add(Change target, ChangeTarget moved, Found folder) throws SQLException {
         Connection connection = target.connection();
         folder.require(Right.ADD);
         target.requireUnlocked(folder.space(), folder.path());
@@ -81,10 +74,10 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
                 target.caller(), Right.READ);
         MovedTree tree = MovedTree.list(target, moved, since, folder, to.key());
         MovedRows.write(tree);
-        List<UUID> shares = MovedShares.move(tree);
+        MovedShares.move(tree);
         tree.deleteList();
         target.addUsed(Quota.usedBy(connection, folder.space(), tree.entry()));
-        return new Arrival(Event.of(Action.MOVE, EntryPath.of(folder, to.key(), tree.entry())), shares);
+        return Event.of(Action.MOVE, EntryPath.of(folder, to.key(), tree.entry()));
     }
 
     /** The file in the target keeps its id and shares, as after a move within a space. */

@@ -33,12 +33,20 @@ final class NewsMail {
             paragraphs.add(lines(news.arrivals().stream().map(NewsMail::line).toList()));
             paragraphs.add(url + "/drive/#recent");
         }
+        if (!news.stops().isEmpty()) {
+            paragraphs.add(lines(news.stops().stream().map(NewsMail::line).toList()));
+            paragraphs.add("A link works again, at the same address, when you take it over:");
+            paragraphs.add(url + "/drive/#shared");
+        }
         paragraphs.add("Other people have chosen the names in quotation marks. You can turn these e-mails off here:");
         paragraphs.add(url + "/account/#notifications");
         return new Mail(to, subject(news), paragraphs);
     }
 
     private static String subject(News news) {
+        if (!news.stops().isEmpty()) {
+            return "Links have stopped in API Drive";
+        }
         if (news.arrivals().isEmpty()) {
             return "Something was shared with you in API Drive";
         }
@@ -59,6 +67,11 @@ final class NewsMail {
         return String.format(Locale.ROOT, "%,d %s arrived in %s%s.", arrival.files(),
                 arrival.files() == 1 ? "file has" : "files have", name(arrival.folder()),
                 senders.isEmpty() ? "" : " from " + senders);
+    }
+
+    private static String line(News.Stop stop) {
+        return String.format(Locale.ROOT, "%,d %s stopped in %s, because %s may no longer share there.", stop.links(),
+                stop.links() == 1 ? "link has" : "links have", quoted(stop.space()), quoted(stop.owner()));
     }
 
     private static String name(FilePath path) {

@@ -46,12 +46,14 @@ public final class NewsMailJob implements Job {
                 SELECT creator, (SELECT max(logged_at) FROM directory.change, span
                                   WHERE %s AND logged_at > since AND logged_at <= until)
                   FROM directory.share JOIN directory.right USING (space, entry, subject)
-                 WHERE secret IS NOT NULL AND may_add)
+                 WHERE secret IS NOT NULL AND may_add
+                 UNION ALL
+                SELECT reader, stopped_at FROM span, %s WHERE stopped_at > since AND stopped_at <= until)
             SELECT DISTINCT account FROM event LEFT JOIN directory.membership ON group_id = target
               JOIN directory.account ON account = COALESCE(member, target)
               LEFT JOIN directory.notification USING (account)
              WHERE email IS NOT NULL AND NOT is_disabled AND at > GREATEST(mailed_until, seen_until, 'epoch') AND %s
-             LIMIT %d""".formatted(News.FROM_LINK, MAY_SEND, BATCH);
+             LIMIT %d""".formatted(News.FROM_LINK, News.STOPS_WITH_READERS, MAY_SEND, BATCH);
     private static final String ADD = "INSERT INTO directory.notification (account) VALUES (?) ON CONFLICT DO NOTHING";
     private static final String LOCK = """
             SELECT email, GREATEST(mailed_until, seen_until, ?::timestamptz), mails_shares, mails_files

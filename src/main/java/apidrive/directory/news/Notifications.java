@@ -29,7 +29,7 @@ public final class Notifications {
                 ON CONFLICT (account) DO UPDATE
                SET mails_shares = excluded.mails_shares, mails_files = excluded.mails_files""";
 
-    /** Whether a person wants e-mail about new shares, and about files that arrive through links. */
+    /** Whether a person wants e-mail about new shares and stopped links, and about files that arrive through links. */
     public record Choice(boolean mailsShares, boolean mailsFiles) {
         static Choice of(ResultSet row) throws SQLException {
             return new Choice(row.getBoolean("mails_shares"), row.getBoolean("mails_files"));
@@ -37,7 +37,8 @@ public final class Notifications {
 
         /** Returns the news without the kinds that the person wants no e-mail about. */
         News select(News news) {
-            return new News(mailsShares ? news.shares() : List.of(), mailsFiles ? news.arrivals() : List.of());
+            return new News(mailsShares ? news.shares() : List.of(), mailsFiles ? news.arrivals() : List.of(),
+                    mailsShares ? news.stops() : List.of());
         }
     }
 

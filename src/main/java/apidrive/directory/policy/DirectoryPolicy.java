@@ -3,19 +3,19 @@ package apidrive.directory.policy;
 import static apidrive.common.problem.Problem.FIXED_BY_SETTING;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.config.Setting;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
-import apidrive.directory.origin.PolicyOrigins;
 import apidrive.directory.policy.PolicyRows.Stored;
-import java.net.URI;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads and changes the policy in the directory. Methods throw DIRECTORY_UNAVAILABLE. Thread-safe. */
 public final class DirectoryPolicy {
@@ -76,7 +76,6 @@ public final class DirectoryPolicy {
     }
 
     private void change(Connection connection, Document changes, Audit.Actor actor) throws SQLException {
-        PolicyOrigins.lock(connection, actor);
         Stored stored = PolicyRows.lock(connection);
         DrivePolicy chosen = stored.chosen().with(changes);
         if (chosen.isPrivate() && changes.get(DrivePolicy.PUBLIC_ACCESS).isPresent() && !network.isClosed()) {
@@ -90,20 +89,7 @@ public final class DirectoryPolicy {
         }
         if (!chosen.equals(stored.chosen()) || !PolicyRows.read(connection).inForce().equals(stored.inForce())) {
             PolicyRows.update(connection, chosen);
-            // The stricter of both counts as the past: a setting can hide a change, and the change can replace it.
-            recordOrigins(connection, stored.chosen().restrictedTo(stored.inForce()), changes, actor);
             Audit.recordSuccess(connection, actor, "change-policy", new String(Format.JSON.write(changes), UTF_8));
-        }
-    }
-
-    private static void recordOrigins(Connection connection, DrivePolicy before, Document changes, Audit.Actor actor)
-            throws SQLException {
-        DrivePolicy after = before.with(changes);
-        if (after.isRegistrationOpen() != before.isRegistrationOpen()) {
-            PolicyOrigins.recordRegistration(connection, after.isRegistrationOpen(), actor);
-        }
-        if (after.publicAccess() != before.publicAccess()) {
-            PolicyOrigins.recordPublicAccess(connection, before.publicAccess(), after.publicAccess(), actor);
         }
     }
 

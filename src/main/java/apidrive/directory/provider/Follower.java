@@ -68,13 +68,6 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
                  WHERE account = ? AND kind <> ? AND team.account = ANY (memberships))""";
     private static final String APPOINTED_BY_OTHER =
             "SELECT FROM directory.provider_link WHERE account = ? AND kind <> ? AND made_administrator";
-    private static final String RIGHTS_SUSPENDED =
-            "SELECT FROM directory.origin WHERE kind = 'administrator' AND person = ? AND needs_review";
-    /** A reset of an account that has changed the provider then suspends the administrators that it has made. */
-    private static final String ADD_SPONSORS = """
-            UPDATE directory.account
-               SET sponsors = ARRAY(SELECT DISTINCT unnest(account.sponsors || provider.sponsors))
-              FROM directory.provider WHERE account = ? AND id = ? AND NOT account.sponsors @> provider.sponsors""";
 
     /** A group that the provider lists for an account. It {@code isGiven} if either provider has added the member. */
     private record Mapped(UUID id, String name, int space, boolean isMember, boolean isGiven) {
@@ -101,7 +94,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         Account account = Accounts.create(connection, Accounts.Draft.person(
                 ExternalSignIn.freeName(connection, Names.ofPerson(person)), person.displayName(), Optional.empty()),
                 actor);
-        Origins.inherit(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), provider.id());
+        Origins.setProvider(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), provider.id());
         return setAccount(person, Optional.of(account.id()), Optional.empty());
     }
 
@@ -122,7 +115,6 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         Set<String> groups = groupsOf(person);
         createGroups(groups);
         Set<UUID> memberships = followGroups(account, groups, link.given(), Set.of());
-        Sql.run(connection, ADD_SPONSORS, account.id(), provider.id());
         boolean madeAdministrator = followAdministrators(account, groups, link.given());
         Sql.run(connection, SET_GIVEN, array("uuid", memberships), madeAdministrator, kind(), account.id());
         if (provider.kind() == ProviderKind.LDAP && account.hasPassword()) {
@@ -178,7 +170,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         for (Mapped group : mapped) {
             if (!group.isMember() && !skipped.contains(group.id())) {
                 Members.add(connection, group.name(), account.name(), actor);
-                Origins.inherit(connection, new Origins.Target(OriginKind.MEMBER, account.id(),
+                Origins.setProvider(connection, new Origins.Target(OriginKind.MEMBER, account.id(),
                         Optional.of(group.space())), provider.id());
             }
         }
@@ -188,10 +180,10 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     /** Returns whether the account has its rights from the provider. The last administrator of a drive stays one. */
     private boolean followAdministrators(Account account, Set<String> groups, Link.Given given) throws SQLException {
         if (provider.groups().appoints(groups)) {
-            if (!account.isAdministrator() && !provider.isSuspended()
-                    && !Sql.exists(connection, RIGHTS_SUSPENDED, account.id())) {
+            if (!account.isAdministrator() && !provider.isOff()) {
                 Accounts.setAdministrator(connection, account.name(), true, actor);
-                Origins.inherit(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), provider.id());
+                Origins.setProvider(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()),
+                        provider.id());
                 return true;
             }
             return given.isAdministrator() || isAppointedByOther(account);

@@ -9,14 +9,12 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.PriorityTransaction;
-import apidrive.directory.account.TakeoverRecords;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
 /**
  * Disables the accounts of people who have left a provider, and enables them when they are back. An account that an
- * administrator has disabled stays so. Changes throw FORBIDDEN if the provider is suspended. Thread-safe.
+ * administrator has disabled stays so. Changes throw FORBIDDEN if the provider is turned off. Thread-safe.
  */
 public record Leavers(Database database, Provider provider) {
     private static final Audit.Actor ACTOR = new Audit.Actor(Follower.ACTOR, null);
@@ -35,9 +33,9 @@ public record Leavers(Database database, Provider provider) {
 
     /** Disables the account of a person, if there is one. It keeps its files, groups and credentials. */
     public void disable(String subject) {
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
+        database.run(connection -> {
             Optional<String> name = findAccount(connection, subject);
-            boolean isEnabled = name.isPresent() && !Accounts.freezeAndLock(connection, name.get()).isDisabled();
+            boolean isEnabled = name.isPresent() && !Accounts.lock(connection, name.get()).isDisabled();
             ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             if (isEnabled && findAccount(connection, subject).equals(name)) {
                 Accounts.setDisabled(connection, name.get(), true, ACTOR);
@@ -49,13 +47,11 @@ public record Leavers(Database database, Provider provider) {
     /** Enables the account of a person, if {@link #disable} was the last to decide. */
     public void enable(String subject) {
         database.autocommit(connection -> findLeft(connection, subject)).ifPresent(name -> database.run(connection -> {
-            Origins.Target account =
-                    Origins.Target.of(OriginKind.ACCOUNT, Accounts.lockForRevocation(connection, name).id());
+            Origins.Target account = Origins.Target.of(OriginKind.ACCOUNT, Accounts.lock(connection, name).id());
             ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             if (findLeft(connection, subject).equals(Optional.of(name))) {
                 Accounts.setDisabled(connection, name, false, ACTOR);
-                Origins.inherit(connection, account, row.id());
-                TakeoverRecords.addEnabled(connection, account.id(), Optional.of(row.id()));
+                Origins.setProvider(connection, account, row.id());
             }
         }));
     }

@@ -50,12 +50,6 @@ public record Link(ProviderKind kind, Person person, Optional<String> account, O
                 new Given(Set.copyOf(Sql.list(row, "memberships", UUID.class)), row.getBoolean("made_administrator")));
     }
 
-    /** Whether these groups end the rights that the provider has given. The last administrator keeps them. */
-    boolean isDemotedBy(Connection connection, GroupRules rules, Set<String> groups) throws SQLException {
-        return given.isAdministrator() && !rules.appoints(groups) && account.isPresent()
-                && hasOtherAdministrator(connection, account.get());
-    }
-
     static boolean hasOtherAdministrator(Connection connection, String account) throws SQLException {
         return Sql.exists(connection, OTHER_ADMINISTRATOR, account);
     }

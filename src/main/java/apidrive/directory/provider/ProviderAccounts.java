@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
@@ -12,9 +11,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
-import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.right.Subjects;
 
@@ -27,7 +24,7 @@ public final class ProviderAccounts {
              WHERE NOT is_group AND (name = wanted OR email = ?) AND NOT EXISTS (
                    SELECT FROM directory.provider_link WHERE account = account.account AND kind = ? AND issuer = ?)
             """;
-    /** An intruder can change the address of an account or delete it, but not what the other provider has said. */
+    /** Finds a person whom the other provider knows, also if the account has another address by now. */
     private static final String KNOWN_TO_OTHER = """
             SELECT name FROM directory.provider_link AS other, (SELECT ?::text, ?::text, ?::text, ?::text)
                    AS given (wanted, address, own_kind, own_issuer)
@@ -45,7 +42,7 @@ public final class ProviderAccounts {
             "UPDATE directory.provider_link SET signed_in_at = now() WHERE kind = ? AND account = ?";
     private static final String IS_LINKED = """
             SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
-             WHERE kind = ? AND account = ? AND NOT is_suspended FOR NO KEY UPDATE OF provider""";
+             WHERE kind = ? AND account = ? AND NOT is_off FOR NO KEY UPDATE OF provider""";
 
     private final Database database;
 
@@ -60,20 +57,18 @@ public final class ProviderAccounts {
      * <p>Throws FORBIDDEN, with a reason for the person, if the drive is not claimed, the person lacks the required
      * group, the account is disabled or was unlinked or deleted, or an account that is not linked has the person's
      * name or address. In the last cases, the person waits in {@link ProviderLinks#all} for an administrator.
-     *
-     * @param beganAt as in {@link #open}; if the account was reset since, this throws FORBIDDEN and changes nothing
      */
-    public Account admit(Provider provider, Person person, String client, Instant beganAt) {
+    public Account admit(Provider provider, Person person, String client) {
         if (database.first(IS_CLAIMED, row -> true).isEmpty()) {
             throw FORBIDDEN.because("this drive has no account yet; create the first one with the admin link");
         }
         if (!provider.groups().admits(person.groups())) {
-            update(provider, person, Optional.of(beganAt));
+            update(provider, person);
             throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow()
                     + "' can use this drive; ask an administrator");
         }
-        Account account = inTransaction(isDemoted(provider, person), connection -> admit(connection,
-                lock(connection, provider, person, Optional.of(beganAt)), person, client))
+        Account account = database.inTransaction(connection -> admit(connection,
+                ProviderRow.lockActive(connection, provider, person), person, client))
                 .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already, or had one; ask "
                         + "an administrator to link it to " + provider.name() + ", then sign in again"));
         if (account.isDisabled()) {
@@ -94,7 +89,6 @@ public final class ProviderAccounts {
         Account account = follower.follow(link.account().isPresent() ? link : follower.createAccount(person));
         if (!account.isDisabled()) {
             Sql.run(connection, SET_SIGNED_IN, provider.kind().text(), account.id());
-            Exposures.recordSignIn(connection, account.id(), provider.id());
             Pauses.restart(connection, account.id());
         }
         return Optional.of(account);
@@ -102,13 +96,11 @@ public final class ProviderAccounts {
 
     /**
      * Opens a session for an account that {@link #admit} has just returned. Throws FORBIDDEN if the provider was
-     * suspended or the account was unlinked or disabled meanwhile, or if it was reset after {@code beganAt}.
-     *
-     * @param beganAt {@link Providers#now} when the browser left for the provider; a thief can hold back its answer
+     * turned off or the account was unlinked or disabled meanwhile.
      */
-    public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device, Instant beganAt) {
+    public Sessions.Opened open(ProviderKind kind, Account account, Sessions.Device device) {
         return database.inTransaction(connection -> {
-            ExternalSignIn.requireNoResetSince(connection, account, beganAt);
+            Accounts.lock(connection, account.name());
             if (!Sql.exists(connection, IS_LINKED, kind.text(), account.id())) {
                 throw FORBIDDEN.because("single sign-on has just been changed or turned off");
             }
@@ -118,55 +110,16 @@ public final class ProviderAccounts {
 
     /**
      * Makes a linked account follow the provider without a sign-in; does nothing for any other person. A person who
-     * lacks the required group loses all that the provider has given. Throws FORBIDDEN if the provider is suspended.
+     * lacks the required group loses all that the provider has given. Throws FORBIDDEN if the provider is turned off.
      */
     public void update(Provider provider, Person person) {
-        update(provider, person, Optional.empty());
-    }
-
-    private void update(Provider provider, Person person, Optional<Instant> signInBeganAt) {
-        inTransaction(losesRights(provider, person), connection -> {
-            ProviderRow row = lock(connection, provider, person, signInBeganAt);
+        database.run(connection -> {
+            ProviderRow row = ProviderRow.lockActive(connection, provider, person);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {
                 Follower follower = Follower.of(connection, row, null);
                 follower.follow(follower.store(person));
             }
-            return null;
         });
-    }
-
-    private boolean losesRights(Provider provider, Person person) {
-        return database.autocommit(connection -> {
-            Optional<Link> link = Link.find(connection, provider.kind(), person.subject());
-            return link.flatMap(Link::account).isPresent()
-                    && (!person.groups().containsAll(link.get().person().groups())
-                    || link.get().isDemotedBy(connection, provider.groups(), person.groups()));
-        });
-    }
-
-    private boolean isDemoted(Provider provider, Person person) {
-        return database.autocommit(connection -> {
-            Optional<Link> link = Link.find(connection, provider.kind(), person.subject());
-            return link.isPresent() && link.get().isDemotedBy(connection, provider.groups(), person.groups());
-        });
-    }
-
-    private <T> T inTransaction(boolean hasPriority, Database.Work<T> work) {
-        return hasPriority ? PriorityTransaction.ofAdministrator(database).call(work) : database.inTransaction(work);
-    }
-
-    /** Locks the person's account and the provider. Throws FORBIDDEN for a sign-in that a reset has overtaken. */
-    private static ProviderRow lock(Connection connection, Provider provider, Person person,
-            Optional<Instant> signInBeganAt) throws SQLException {
-        ProviderRow row = ProviderRow.lockActive(connection, provider, person);
-        if (signInBeganAt.isPresent()) {
-            Optional<String> name = Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account);
-            if (name.isPresent()) {
-                ExternalSignIn.requireNoResetSince(connection, Accounts.get(connection, name.get()),
-                        signInBeganAt.get());
-            }
-        }
-        return row;
     }
 
     static Optional<String> suggestAccount(Connection connection, Link link) throws SQLException {

@@ -15,7 +15,6 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.AccountNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.PriorityTransaction;
 
 /** Lets administrators map the groups of a provider to those of the drive. Thread-safe. */
 public final class ProviderGroups {
@@ -68,8 +67,8 @@ public final class ProviderGroups {
         if (group.isPresent() && !Person.isText(group.get(), Person.MAX_TEXT)) {
             throw MALFORMED.because("this is not the name of a group");
         }
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
-            ProviderRow provider = ProviderRow.lock(connection, kind, actor);
+        database.run(connection -> {
+            ProviderRow provider = ProviderRow.lock(connection, kind);
             provider.recordChange(connection, actor, "map-group", name + " to " + group.orElse("no group"));
             Follower follower = Follower.of(connection, provider, actor.client());
             Sql.run(connection, DELETE, kind.text(), name);

@@ -17,12 +17,9 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.Exposures;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.LdapAccounts;
-import apidrive.directory.account.PriorityTransaction;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 
@@ -73,7 +70,7 @@ public final class ProviderLinks {
         return database.autocommit(connection -> ProviderAccounts.suggestAccount(connection, link));
     }
 
-    /** Lets a person whom an administrator has looked up wait for a link. Throws FORBIDDEN if it is suspended. */
+    /** Lets a person whom an administrator has looked up wait for a link. Throws FORBIDDEN if it is turned off. */
     public void add(ProviderKind kind, Person person) {
         database.run(connection -> Follower
                 .of(connection, ProviderRow.lockActive(connection, kind, person.issuer()), null).store(person));
@@ -87,7 +84,7 @@ public final class ProviderLinks {
      */
     public void link(ProviderKind kind, String subject, Optional<String> name, Audit.Actor actor) {
         database.run(connection -> {
-            ProviderRow provider = ProviderRow.lock(connection, kind, actor);
+            ProviderRow provider = ProviderRow.lock(connection, kind);
             Link waiting = find(connection, kind, subject);
             if (waiting.account().isPresent()) {
                 throw NAME_TAKEN.because("this person is linked to '" + waiting.account().get() + "'; unlink first");
@@ -112,12 +109,8 @@ public final class ProviderLinks {
             throw NAME_TAKEN.because("'" + account.name() + "' is linked to another person; unlink it first");
         }
         Sql.run(connection, DELETE_FORMER, provider.kind().text(), account.id(), provider.issuer());
-        if (account.hasPassword()) {
-            Exposures.recordPasswordBeforeLink(connection, account.id());  // its tokens stay
-        }
         if (!actor.account().equals(Optional.of(account.id()))) {
-            Exposures.recordLink(connection, account.id(),
-                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor));
+            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             ExternalSignIn.endOtherSignIns(connection, account.id());
         } else if (provider.kind() == ProviderKind.LDAP) {
             LdapAccounts.removeOwnPassword(connection, actor);
@@ -131,18 +124,15 @@ public final class ProviderLinks {
     /**
      * Removes a link, and ends the sessions that came through it. The account keeps its files, groups and rights, and
      * the person waits for another link. A person who is waiting already is removed from the list. Throws NOT_FOUND,
-     * and WOULD_LOCK_OUT if the actor depends on this link to sign in. See {@link Exposures#endOfLink}.
+     * and WOULD_LOCK_OUT if the actor depends on this link to sign in.
      */
     public void unlink(ProviderKind kind, String subject, Audit.Actor actor) {
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
-            ProviderRow provider = ProviderRow.lock(connection, kind, actor);
+        database.run(connection -> {
+            ProviderRow provider = ProviderRow.lock(connection, kind);
             Link link = find(connection, kind, subject);
             Audit.recordSuccess(connection, actor, "unlink-account",
                     kind.text() + " " + link.account().orElse("none") + " " + subject);
             if (link.account().isEmpty()) {
-                if (link.linkedBy().isPresent()) {  // the person had an account, and can now get a second one
-                    provider.addSponsor(connection, Origins.lockAccount(connection, actor));
-                }
                 Sql.run(connection, DELETE, kind.text(), provider.issuer(), subject);
                 return;
             }
@@ -152,8 +142,6 @@ public final class ProviderLinks {
             }
             Follower.of(connection, provider, null)
                     .setAccount(link.person(), Optional.empty(), Optional.of(actor.name()));
-            Exposures.endOfLink(connection, account, actor);
-            Exposures.recordUnlink(connection, account, actor);
             Sql.run(connection, END_SESSIONS, kind.text(), account);
             Pauses.resume(connection);
         });

@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
@@ -19,15 +18,11 @@ import apidrive.directory.origin.Origins;
 
 /**
  * A provider whose row the transaction has locked. All changes of its settings, links and groups take this lock, so
- * they run one at a time, and none passes a suspension. Sign-ins and jobs lock their account first, as a reset does:
- * its owner can keep it locked, and must not hold up the sign-ins of others.
+ * they run one at a time. Sign-ins and jobs lock their account first, so that a busy account does not hold up the
+ * sign-ins of others.
  */
-record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, GroupRules groups, boolean isSuspended) {
+record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, GroupRules groups, boolean isOff) {
     private static final String LOCK = "SELECT * FROM directory.provider WHERE kind = ? FOR NO KEY UPDATE";
-    private static final String ADD_SPONSOR = """
-            UPDATE directory.provider
-               SET sponsors = ARRAY(SELECT DISTINCT unnest(provider.sponsors || sponsor.sponsors || sponsor.name))
-              FROM directory.account AS sponsor WHERE id = ? AND account = ?::uuid""";
     private static final String IS_NEEDED = """
             SELECT FROM directory.session WHERE id = ?::uuid AND provider = ?
                AND NOT EXISTS (SELECT FROM directory.credential WHERE account = session.account AND kind = 'password')
@@ -37,45 +32,32 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
 
     static Optional<ProviderRow> find(Connection connection, ProviderKind kind) throws SQLException {
         return Sql.first(connection, LOCK, row -> new ProviderRow(row.getObject("id", UUID.class), kind,
-                row.getString("issuer"), row.getString("server"), groups(row), row.getBoolean("is_suspended")),
+                row.getString("issuer"), row.getString("server"), groups(row), row.getBoolean("is_off")),
                 kind.text());
     }
 
-    /** Locks a provider for an administrator's change, after the account as a reset does. Throws NOT_FOUND. */
-    static ProviderRow lock(Connection connection, ProviderKind kind, Audit.Actor actor) throws SQLException {
-        Origins.lockAccount(connection, actor);
+    /** Locks a provider for an administrator's change. Throws NOT_FOUND. */
+    static ProviderRow lock(Connection connection, ProviderKind kind) throws SQLException {
         return find(connection, kind).orElseThrow(() -> NOT_FOUND.because("this provider is not set up"));
     }
 
-    /** Locks the provider that has named a person. Throws FORBIDDEN if it is gone, replaced or suspended by now. */
+    /** Locks the provider that has named a person. Throws FORBIDDEN if it is gone, replaced or turned off by now. */
     static ProviderRow lockActive(Connection connection, ProviderKind kind, String issuer) throws SQLException {
-        return find(connection, kind).filter(row -> !row.isSuspended && row.issuer.equals(issuer))
+        return find(connection, kind).filter(row -> !row.isOff && row.issuer.equals(issuer))
                 .orElseThrow(ProviderRow::changed);
     }
 
     /**
-     * Locks a person's account, with its spaces if the groups have changed, and then the provider whose server has
-     * just named the person. Throws FORBIDDEN if that is suspended, or has another server by now.
+     * Locks a person's account, and then the provider whose server has just named the person. Throws FORBIDDEN if that
+     * is turned off, or has another server by now.
      */
     static ProviderRow lockActive(Connection connection, Provider asked, Person person) throws SQLException {
         Optional<Link> link = Link.find(connection, asked.kind(), person.subject());
         if (link.flatMap(Link::account).isPresent()) {
-            lockAccount(connection, link.get(), asked.groups(), person.groups());
+            Accounts.lock(connection, link.get().account().get());
         }
         return Optional.of(lockActive(connection, asked.kind(), person.issuer()))
                 .filter(row -> row.server.equals(asked.server())).orElseThrow(ProviderRow::changed);
-    }
-
-    private static void lockAccount(Connection connection, Link link, GroupRules rules, Set<String> groups)
-            throws SQLException {
-        String name = link.account().orElseThrow();
-        if (link.isDemotedBy(connection, rules, groups)) {
-            Accounts.freezeAndLock(connection, name);
-        } else if (link.person().groups().equals(groups)) {
-            Accounts.lock(connection, name);
-        } else {
-            Accounts.lockForRevocation(connection, name);
-        }
     }
 
     private static RuntimeException changed() {
@@ -88,20 +70,15 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
                 row.getString("group_prefix"));
     }
 
-    /** Audits a change that could give access, and makes a reset of the actor's account suspend the provider. */
+    /** Records a change that could give access, for the review and in the audit log. */
     void recordChange(Connection connection, Audit.Actor actor, String action, String subject) throws SQLException {
-        addSponsor(connection, Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor));
+        Origins.record(connection, Origins.Target.of(OriginKind.PROVIDER, id), actor);
         Audit.recordSuccess(connection, actor, action, kind.text() + " " + subject);
-    }
-
-    /** Makes a reset of this locked account suspend the provider. Its origin, and so its review, stay. */
-    void addSponsor(Connection connection, Optional<UUID> account) throws SQLException {
-        Sql.run(connection, ADD_SPONSOR, id, account.orElse(null));
     }
 
     /** Throws WOULD_LOCK_OUT while providers are the only way in. {@code change} begins the message. */
     void requireOtherWaysOpen(Connection connection, String change) throws SQLException {
-        if (!isSuspended && Sql.exists(connection, IS_ONLY_WAY_IN, id)) {
+        if (!isOff && Sql.exists(connection, IS_ONLY_WAY_IN, id)) {
             throw WOULD_LOCK_OUT.because(change + " could lock everybody out; first turn off \"the only way in\"");
         }
     }

@@ -4,25 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.Exposures;
-import apidrive.directory.account.ExternalSignIn;
-import apidrive.directory.account.PriorityTransaction;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
 
 /** Stores the settings of the identity providers. Thread-safe. */
 public final class Providers {
     private static final String FIND = "SELECT * FROM directory.provider WHERE kind = ?";
-    private static final String FIND_ACTIVE = FIND + " AND NOT is_suspended";
+    private static final String FIND_ACTIVE = FIND + " AND NOT is_off";
     private static final String SAVE = """
             INSERT INTO directory.provider (kind, name, issuer, settings, secret, required_group, administrator_group,
                                             creates_groups, group_prefix, server)
@@ -31,14 +25,10 @@ public final class Providers {
                SET name = excluded.name, issuer = excluded.issuer, settings = excluded.settings,
                    secret = excluded.secret, required_group = excluded.required_group,
                    administrator_group = excluded.administrator_group, creates_groups = excluded.creates_groups,
-                   group_prefix = excluded.group_prefix, server = excluded.server, is_suspended = false,
-                   is_only_way_in = provider.is_only_way_in AND NOT provider.is_suspended""";
-    private static final String SET_SERVER_SPONSORS = """
-            UPDATE directory.provider
-               SET server_sponsors = ARRAY(SELECT unnest(sponsor.sponsors || sponsor.name)
-                                             FROM directory.account AS sponsor WHERE account = ?::uuid),
-                   server_since = now()
-             WHERE kind = ?""";
+                   group_prefix = excluded.group_prefix, server = excluded.server, is_off = false,
+                   is_only_way_in = provider.is_only_way_in AND NOT provider.is_off""";
+    private static final String TURN_OFF = "UPDATE directory.provider SET is_off = true WHERE kind = ?";
+    private static final String END_SESSIONS = "DELETE FROM directory.session WHERE provider = ?";
     private static final String DELETE = "DELETE FROM directory.provider WHERE kind = ?";
 
     private final Database database;
@@ -49,14 +39,9 @@ public final class Providers {
         this.masterKey = masterKey;
     }
 
-    /** Returns the settings, also if a reset has suspended them. */
+    /** Returns the settings, also if the provider is turned off. */
     public Optional<Provider> find(ProviderKind kind) {
         return database.first(FIND, this::provider, kind.text());
-    }
-
-    /** See {@link ExternalSignIn#now}. */
-    public Instant now() {
-        return database.autocommit(ExternalSignIn::now);
     }
 
     /** Returns the provider if people can sign in through it. */
@@ -65,13 +50,12 @@ public final class Providers {
     }
 
     /**
-     * Creates or replaces the provider of this kind, and ends its suspension. The actor must have a session. Throws
+     * Creates or replaces the provider of this kind, and turns it on. The actor must have a session. Throws
      * WOULD_LOCK_OUT for another issuer or required group, if people depend on the provider to sign in.
      */
     public void save(Provider provider, Audit.Actor actor) {
         GroupRules groups = provider.groups();
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
-            Optional<UUID> sponsor = Origins.lockAccount(connection, actor);
+        database.run(connection -> {
             Optional<ProviderRow> old = ProviderRow.find(connection, provider.kind());
             if (old.isPresent() && !old.get().issuer().equals(provider.issuer())) {
                 old.get().requireOtherWayFor(connection, actor, "another issuer");
@@ -79,18 +63,11 @@ public final class Providers {
             if (old.isPresent() && !old.get().groups().required().equals(groups.required())) {
                 old.get().requireOtherWaysOpen(connection, "another required group");
             }
-            boolean isNewServer = old.isEmpty() || !old.get().server().equals(provider.server());
-            if (isNewServer && old.isPresent()) {
-                Exposures.endOfServer(connection, old.get().id(), actor);
-            }
             Sql.run(connection, SAVE, provider.kind().text(), provider.name(), provider.issuer(),
                     json(provider.settings()), provider.secret().map(masterKey::encrypt).orElse(null),
                     groups.required().orElse(null), groups.administrators().orElse(null), groups.createsGroups(),
                     groups.prefix(), provider.server());
-            if (isNewServer) {
-                Sql.run(connection, SET_SERVER_SPONSORS, sponsor.orElse(null), provider.kind().text());
-            }
-            ProviderRow.lock(connection, provider.kind(), actor).recordChange(connection, actor, "set-provider",
+            ProviderRow.lock(connection, provider.kind()).recordChange(connection, actor, "set-provider",
                     provider.issuer() + " " + json(groups.addTo(new Document())) + " " + json(provider.settings()));
         });
     }
@@ -100,13 +77,25 @@ public final class Providers {
      * if the actor depends on the provider to sign in.
      */
     public void delete(ProviderKind kind, Audit.Actor actor) {
-        PriorityTransaction.ofAdministrator(database).run(connection -> {
-            ProviderRow row = ProviderRow.lock(connection, kind, actor);
+        database.run(connection -> {
+            ProviderRow row = ProviderRow.lock(connection, kind);
             row.requireOtherWayFor(connection, actor, "removing the provider");
             Audit.recordSuccess(connection, actor, "delete-provider", kind.text() + " " + row.issuer());
-            Exposures.endOfServer(connection, row.id(), actor);
             Sql.run(connection, DELETE, kind.text());
             Pauses.resume(connection);
+        });
+    }
+
+    /**
+     * Ends the sessions of a provider, and refuses its sign-ins until it is saved again. Its links stay. Throws like
+     * {@link #delete}.
+     */
+    public void turnOff(ProviderKind kind, Audit.Actor actor) {
+        database.run(connection -> {
+            ProviderRow.lock(connection, kind).requireOtherWayFor(connection, actor, "turning the provider off");
+            Audit.recordSuccess(connection, actor, "change-provider", kind.text() + " off");
+            Sql.run(connection, TURN_OFF, kind.text());
+            Sql.run(connection, END_SESSIONS, kind.text());
         });
     }
 

@@ -13,7 +13,6 @@ import java.util.UUID;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
-import apidrive.directory.origin.Origins;
 
 /** Whether providers are the only way in, and when credentials pause. An actor must have a session. Thread-safe. */
 public final class SignInRules {
@@ -23,7 +22,7 @@ public final class SignInRules {
     private static final String STATES = "SELECT * FROM directory.provider ORDER BY kind DESC";
     private static final String PROVIDER_OF_SESSION = """
             SELECT provider.kind FROM directory.session JOIN directory.provider ON provider.kind = session.provider
-             WHERE session.id = ?::uuid AND NOT is_suspended""";
+             WHERE session.id = ?::uuid AND NOT is_off""";
     private static final String SET_ONLY_WAY_IN = "UPDATE directory.provider SET is_only_way_in = true WHERE kind = ?";
     private static final String OPEN_OTHER_WAYS =
             "UPDATE directory.provider SET is_only_way_in = false WHERE is_only_way_in";
@@ -31,7 +30,7 @@ public final class SignInRules {
             "DELETE FROM directory.session WHERE account IS NOT NULL AND provider IS NULL";
     private static final String SET_PAUSE = "UPDATE directory.provider SET pause_days = ?::integer WHERE kind = ?";
     private static final String NEEDS_CHECK = """
-            SELECT FROM directory.provider WHERE kind = ? AND pause_days IS NOT NULL AND NOT is_suspended
+            SELECT FROM directory.provider WHERE kind = ? AND pause_days IS NOT NULL AND NOT is_off
                AND (checked_at IS NULL OR checked_at <= ? OR checked_at > ?)""";
     /** A longer gap means that the drive was down, so it does not count either. */
     private static final String ADD_UPTIME = """
@@ -40,7 +39,7 @@ public final class SignInRules {
               FROM (SELECT ?::timestamptz) AS now (at) WHERE kind = ?""";
     private static final String PROVIDER_OF_ACCOUNT = """
             SELECT kind FROM directory.provider_link AS link JOIN directory.provider USING (kind, issuer)
-             WHERE account = ? AND (EXISTS (SELECT FROM directory.provider WHERE is_only_way_in AND NOT is_suspended)
+             WHERE account = ? AND (EXISTS (SELECT FROM directory.provider WHERE is_only_way_in AND NOT is_off)
                    OR NOT EXISTS (SELECT FROM directory.credential WHERE account = link.account AND kind = 'password'))
              ORDER BY kind""";
 
@@ -50,7 +49,7 @@ public final class SignInRules {
      * @param isOnlyWayIn whether accounts can sign in through providers only
      * @param pauseDays   the days without a sign-in after which the credentials of its people pause
      */
-    public record State(ProviderKind kind, String name, String issuer, boolean isSuspended, boolean isOnlyWayIn,
+    public record State(ProviderKind kind, String name, String issuer, boolean isOff, boolean isOnlyWayIn,
             Optional<Integer> pauseDays) {
     }
 
@@ -63,8 +62,8 @@ public final class SignInRules {
     /** Returns the providers that are set up. */
     public List<State> states() {
         return database.rows(STATES, row -> new State(ProviderKind.parse(row.getString("kind")), row.getString("name"),
-                row.getString("issuer"), row.getBoolean("is_suspended"),
-                row.getBoolean("is_only_way_in") && !row.getBoolean("is_suspended"),
+                row.getString("issuer"), row.getBoolean("is_off"),
+                row.getBoolean("is_only_way_in") && !row.getBoolean("is_off"),
                 Optional.ofNullable(row.getObject("pause_days", Integer.class))));
     }
 
@@ -80,7 +79,6 @@ public final class SignInRules {
      */
     public void setOnlyWayIn(boolean isOn, Audit.Actor actor) {
         database.run(connection -> {
-            Origins.lockAccount(connection, actor);
             if (isOn) {
                 closeOtherWays(connection, actor);
             } else if (Sql.run(connection, OPEN_OTHER_WAYS) > 0) {
@@ -93,7 +91,7 @@ public final class SignInRules {
         ProviderKind kind = Sql.first(connection, PROVIDER_OF_SESSION, row -> ProviderKind.parse(row.getString(1)),
                 actor.session().orElse(null)).orElseThrow(() -> WOULD_LOCK_OUT.because(
                         "first sign in as an administrator through the provider, which shows that this works"));
-        ProviderRow.lock(connection, kind, actor).recordChange(connection, actor, "set-only-way-in", "on");
+        ProviderRow.lock(connection, kind).recordChange(connection, actor, "set-only-way-in", "on");
         Sql.run(connection, SET_ONLY_WAY_IN, kind.text());
         Sql.run(connection, END_OTHER_SESSIONS);
     }
@@ -101,7 +99,7 @@ public final class SignInRules {
     /** Sets the days after which the credentials of a provider's people pause; empty for never. Throws NOT_FOUND. */
     public void setPause(ProviderKind kind, Optional<Integer> days, Audit.Actor actor) {
         database.run(connection -> {
-            ProviderRow.lock(connection, kind, actor);
+            ProviderRow.lock(connection, kind);
             Audit.recordSuccess(connection, actor, "set-pause", kind.text() + " days=" + days.orElse(null));
             Sql.run(connection, SET_PAUSE, days.orElse(null), kind.text());
             Pauses.resume(connection);

@@ -9,7 +9,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
@@ -33,7 +32,6 @@ import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.log.Fold;
-import apidrive.directory.origin.WidenedShares;
 import apidrive.directory.right.Caller;
 
 /**
@@ -59,15 +57,6 @@ public final class Rewinds {
                    = (excluded.id, excluded.path, excluded.new_path, excluded.moment, excluded.started_at,
                       excluded.actor, excluded.client, excluded.account, 0, 0, 0, excluded.batch_size)
              WHERE last.done = last.steps""";
-    private static final String PRECEDES_RESET = """
-            SELECT space FROM directory.rewind JOIN directory.account USING (account)
-             WHERE space = (SELECT space FROM directory.space WHERE name = ?)
-               AND done < steps AND started_at < reset_at""";
-    private static final String STOP = """
-            WITH stopped AS (
-                UPDATE directory.rewind SET skipped = skipped + steps - done, done = steps
-                 WHERE space = (%s) RETURNING space)
-            DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM stopped)""".formatted(PRECEDES_RESET);
     private static final String PLAN = Comparison.WITH_DIFFERENCE + """
             , planned AS (
                 INSERT INTO directory.rewind_step (space, number, kind, depth, entry, parent, key, version)
@@ -84,20 +73,6 @@ public final class Rewinds {
                 RETURNING number)
             UPDATE directory.rewind SET steps = (SELECT count(*) FROM planned) WHERE space = (SELECT space FROM asked)
             RETURNING steps, (SELECT min(obstacle) FROM (%1$s) AS obstacles)""".formatted(Comparison.OBSTACLES);
-    /** The shared entries that the plan moves, or into which it moves something. */
-    private static final String WIDENED = """
-            WITH RECURSIVE move AS (
-                SELECT space, entry, parent FROM directory.rewind_step WHERE space = ? AND kind IN ('leave', 'place')),
-            above (space, entry) AS (
-                SELECT space, parent FROM move
-                 UNION
-                SELECT space, (SELECT parent FROM directory.entry WHERE space = above.space AND entry = above.entry)
-                  FROM above)
-            SELECT entry FROM directory.share WHERE space = ?
-            INTERSECT (SELECT entry FROM above UNION ALL SELECT entry FROM move)""";
-    private static final String MOVED_FOLDERS = """
-            SELECT entry FROM directory.rewind_step
-             WHERE space = ? AND kind IN ('leave', 'place') AND right(key, 1) = '/'""";
 
     @FunctionalInterface
     private interface Reading<T> {
@@ -147,14 +122,13 @@ public final class Rewinds {
     /**
      * Begins to rewind the folder that has or had this path, and runs its steps for a few seconds; {@link RewindJob}
      * runs the rest. Repeating the call meanwhile does no harm. Throws REWIND_RUNNING if the space has another rewind
-     * that has not finished, but stops one whose account has been reset since it began. Throws QUOTA_EXCEEDED if the
-     * space has twice the rows that its limit allows, or {@linkplain Quota#requireReserve far too many bytes}, and
-     * NO_FREE_SLOT if the disk is full and the caller has used its allowance.
+     * that has not finished. Throws QUOTA_EXCEEDED if the space has twice the rows that its limit allows, or
+     * {@linkplain Quota#requireReserve far too many bytes}, and NO_FREE_SLOT if the disk is full and the caller has
+     * used its allowance.
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
         read(folder, moment, caller, past -> compare(past, folder, caller));  // checks the rights and the path
-        stopIfBeforeReset(folder.space(), caller);
         planBudget.await(RowWriter.of(caller.owner()));
         Rewind rewind = comparisons.run(() -> {
             planBudget.requireShortWait(RowWriter.of(caller.owner()));
@@ -187,14 +161,6 @@ public final class Rewinds {
             Past.oldest(connection, space, caller, directory.now());
             return find(connection, space);
         });
-    }
-
-    /** An intruder may have begun such a rewind, and it must not delay the one that undoes the damage. */
-    private void stopIfBeforeReset(String space, Caller caller) {
-        if (database.first(PRECEDES_RESET, row -> true, space).isPresent()) {
-            directory.change(Action.REWIND, new FilePath(space, List.of()), caller,
-                    change -> Sql.run(change.connection(), STOP, space));
-        }
     }
 
     private <T> T read(FilePath path, Instant moment, Caller caller, Reading<T> reading) {
@@ -243,23 +209,15 @@ public final class Rewinds {
                 throw Comparison.refusal(row.getString(2));
             }
         }, comparison.parameters());
-        Past.oldest(connection, folder.space(), caller, now);  // a password reset may have come during the comparison
+        Past.oldest(connection, folder.space(), caller, now);  // the right may have ended during the comparison
         Rewind rewind = find(connection, folder.space());
         if (!rewind.isFinished()) {
             Event start = Event.of(Action.REWIND, EntryPath.of(PathLookup.find(connection, folder, caller)))
                     .withDetail(past.moment().toString());
             ChangeTable.add(connection, caller, now, start);
-            int origins = recordWidenedShares(connection, past.space(), caller);
-            RowUsage.add(connection, folder.space(), (1L + origins) * RowUsage.ROW_BYTES + start.textBytes());
+            RowUsage.add(connection, folder.space(), RowUsage.ROW_BYTES + start.textBytes());
         }
         return rewind;
-    }
-
-    /** Records them with the plan, because the job that runs it has no credential. Returns the number of new rows. */
-    private static int recordWidenedShares(Connection connection, int space, Caller caller) throws SQLException {
-        List<Long> shared = Sql.rows(connection, WIDENED, row -> row.getLong(1), space, space);
-        List<Long> inside = WidenedShares.sharedInside(connection, space, MOVED_FOLDERS, space, caller);
-        return WidenedShares.record(connection, space, shared, inside, List.of(), caller);
     }
 
     private static Rewind requireSame(Rewind running, FilePath folder, Instant moment) {

@@ -42,9 +42,6 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     private static final String ACCOUNT_AND_GROUPS =
             "SELECT unnest(subjects) FROM directory.account_subjects(?, ?::uuid, ?::uuid, ?)";
-    private static final String DISABLED_LINK = """
-            SELECT FROM directory.share JOIN directory.account ON account = creator
-             WHERE subject = ANY (?) AND secret IS NOT NULL AND is_disabled""";
 
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
@@ -119,14 +116,6 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     public boolean isLink() {
         return otherSubjects.stream().anyMatch(subject -> subject.startsWith(Subjects.LINK));
-    }
-
-    /** Throws FORBIDDEN for a link whose creator is disabled. A lookup of a path does not notice that. */
-    public void requireEnabledIfLink(Connection connection) throws SQLException {
-        if (isLink() && Sql.exists(connection, DISABLED_LINK,
-                connection.createArrayOf("text", otherSubjects.toArray()))) {
-            throw FORBIDDEN.because("this link has ended; ask for a new one");
-        }
     }
 
     /** Returns the caller with the session that was just opened for it. */

@@ -61,14 +61,14 @@ public final class BucketLocks {
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             LockRights.requireUnlimitedOwner(change.connection(), space, caller);
-            Origins.lockAccount(change.connection(), caller.actor());
             if (bucket.versioning() != Bucket.Versioning.ENABLED) {
                 throw BUCKET_STATE.because("object lock needs versioning; enable that first");
             }
             if (!find(change.connection(), bucket).equals(Optional.of(configuration))) {
                 set(change, path, bucket, configuration.defaultRetention());
-                Origins.record(change.connection(), Origins.Target.ofSpace(OriginKind.OBJECT_LOCK, bucket.space()),
-                        caller.actor());
+                Origins.replace(change.connection(),
+                        Origins.Target.ofEntry(OriginKind.OBJECT_LOCK, bucket.space(), bucket.entry()),
+                        configuration.defaultRetention().isPresent(), caller.actor());
             }
         });
     }

@@ -47,7 +47,7 @@ public final class LifecycleJob implements Job {
               FROM directory.lifecycle JOIN directory.space USING (space), LATERAL (
                    SELECT key, parent, COALESCE(versioning, 'NEVER') AS versioning FROM directory.entry
                     WHERE space = lifecycle.space AND entry = bucket LIMIT 1) AS folder
-             WHERE NOT is_suspended AND %s
+             WHERE %s
                AND (SELECT key = '/' AND parent IS NULL FROM directory.entry
                      WHERE space = lifecycle.space AND entry = folder.parent)
             """.formatted(DeletionPause.IS_OVER);

@@ -21,11 +21,10 @@ import apidrive.directory.s3.LifecycleRule.Noncurrent;
 
 /** Reads and writes the lifecycle rules of a bucket. The calling method owns the transaction. */
 record LifecycleRows(Connection connection, int space, long bucket) {
-    /** Suspended rules are hidden. Clients add a rule to those that they have read, and would keep an intruder's. */
     private static final String SELECT = """
             SELECT tags::text AS tag_text, rule.*
               FROM directory.lifecycle JOIN directory.lifecycle_rule AS rule USING (space, bucket)
-             WHERE space = ? AND bucket = ? AND NOT is_suspended AND %s ORDER BY number""";
+             WHERE space = ? AND bucket = ? AND %s ORDER BY number""";
     private static final String ALL = SELECT.formatted("true");
     private static final String OF_KEY = SELECT.formatted("is_enabled AND starts_with(?, COALESCE(prefix, ''))");
     private static final String DELETE = "DELETE FROM directory.lifecycle WHERE space = ? AND bucket = ?";
@@ -43,7 +42,7 @@ record LifecycleRows(Connection connection, int space, long bucket) {
         return new LifecycleRows(connection, bucket.space(), bucket.entry());
     }
 
-    /** Returns the rules in the client's order; none while they are suspended. */
+    /** Returns the rules in the client's order. */
     List<LifecycleRule> all() throws SQLException {
         return Sql.rows(connection, ALL, LifecycleRows::rule, space, bucket);
     }
@@ -53,7 +52,7 @@ record LifecycleRows(Connection connection, int space, long bucket) {
         return Sql.rows(connection, OF_KEY, LifecycleRows::rule, space, bucket, key);
     }
 
-    /** Returns whether the bucket had rules, which may have been suspended. */
+    /** Returns whether the bucket had rules. */
     boolean delete() throws SQLException {
         return Sql.run(connection, DELETE, space, bucket) > 0;
     }

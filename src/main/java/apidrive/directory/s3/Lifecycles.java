@@ -33,7 +33,7 @@ public final class Lifecycles {
         this.database = database;
     }
 
-    /** Returns the rules in the order in which they were set; none while they are suspended. */
+    /** Returns the rules in the order in which they were set. */
     public List<LifecycleRule> get(String space, String name, Caller caller) {
         return database.inSnapshot(connection -> ownRules(connection, space, name, caller).all());
     }
@@ -43,8 +43,6 @@ public final class Lifecycles {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
             LifecycleRows rows = ownRules(change.connection(), space, name, caller);
-            Origins.lockAccount(change.connection(), caller.actor());
-            caller.actor().requireAccess(change.connection());  // it may have waited for a reset
             boolean isUnchanged = rules.isEmpty() ? !rows.delete() : rules.equals(rows.all());
             if (isUnchanged) {
                 return;

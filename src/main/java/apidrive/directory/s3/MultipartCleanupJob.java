@@ -30,7 +30,7 @@ public final class MultipartCleanupJob implements Job {
             UPDATE directory.multipart_upload AS upload SET ends_at = ?
              WHERE bucket = '' AND ends_at > ? AND credential IS NOT NULL
                AND NOT EXISTS (SELECT FROM directory.credential AS owner
-                                WHERE id = upload.credential AND NOT is_suspended
+                                WHERE id = upload.credential
                                   AND (owner.ends_at IS NULL OR owner.ends_at > now()))""";
 
     private final Database database;

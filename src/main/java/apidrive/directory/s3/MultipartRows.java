@@ -37,7 +37,7 @@ public final class MultipartRows {
                                                     credential, acl, lock_mode, retain_until, legal_hold)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?::uuid, ?,
                     ?, ?::timestamptz, ?::boolean)""";
-    /** An ACL applies only for the key that chose it: after a reset, the owner may resume the upload of a thief. */
+    /** An ACL applies only for the key that chose it: another key may resume the upload without knowing of it. */
     private static final String FIND = """
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
                    is_full_checksum, entity_tag, version_id, checksum::text,

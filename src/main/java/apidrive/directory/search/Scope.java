@@ -26,8 +26,8 @@ record Scope(List<Place> places) {
     private static final String SHARES = """
             SELECT share.space, share.entry, name, has_text AND may_read
               FROM (SELECT space, entry, may_read
-                      FROM directory.share JOIN directory.right USING (space, entry, subject)
-                     WHERE subject = ANY (?) AND may_see AND (ends_at IS NULL OR ends_at > now())
+                      FROM directory.share JOIN directory.right_in_force USING (space, entry, subject)
+                     WHERE subject = ANY (?) AND may_see
                      ORDER BY created_at LIMIT %d) AS share
               JOIN directory.searchable_space USING (space)
              CROSS JOIN LATERAL (SELECT space, parent, key FROM directory.entry

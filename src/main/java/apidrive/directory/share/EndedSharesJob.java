@@ -23,6 +23,7 @@ public final class EndedSharesJob implements Job {
                  WHERE %s LIMIT ? FOR UPDATE SKIP LOCKED)""";
     private static final String DELETE_ENDED = DELETE.formatted("ends_at < ?");
     private static final String DELETE_USED_UP = DELETE.formatted("used_up_at < ? AND " + Links.IS_USED_UP);
+    private static final String DELETE_OLD_NEWS = "DELETE FROM directory.link_stop WHERE stopped_at < ?";
 
     private final Database database;
 
@@ -42,6 +43,7 @@ public final class EndedSharesJob implements Job {
 
     @Override
     public Duration step(Instant now) {
+        database.update(DELETE_OLD_NEWS, now.minus(KEPT));
         int rows = database.inTransaction(connection -> Sql.run(connection, MARK_USED_UP, now, BATCH)
                 + Sql.run(connection, DELETE_ENDED, now.minus(KEPT), BATCH)
                 + Sql.run(connection, DELETE_USED_UP, now.minus(KEPT), BATCH));

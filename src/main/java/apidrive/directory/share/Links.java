@@ -5,6 +5,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -28,6 +30,8 @@ public final class Links {
     /** A constant, so that {@link Share} can use it without loading this class. */
     static final String IS_USED_UP = "(NOT " + HAS_DOWNLOADS + " OR (" + UNSENT + " <= 0) IS TRUE)";
     private static final String FIND = Share.SELECT + "WHERE subject = ? AND state = 'active'";
+    private static final String IN_FORCE = """
+            SELECT FROM directory.share JOIN directory.right_in_force USING (space, entry, subject) WHERE id = ?""";
     private static final String LEFT = """
             SELECT least(max_downloads - downloads, floor(%s)) FROM directory.share WHERE id = ?""".formatted(UNSENT);
     private static final String RESERVE = """
@@ -47,6 +51,13 @@ public final class Links {
         public Caller caller(String client, Optional<String> sender) {
             return Caller.ofSubject("link " + share.id(), client, share.subject())
                     .withSender(sender.map(Links::visibleName).filter(name -> !name.isEmpty()));
+        }
+
+        /** Throws LINK_NOT_FOUND if the link has been deleted, has ended, or has stopped since it was opened. */
+        public void requireInForce(Connection connection) throws SQLException {
+            if (!Sql.exists(connection, IN_FORCE, share.id())) {
+                throw ended();
+            }
         }
 
         public boolean isLimited() {

@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.directory.EntryId;
 import apidrive.directory.FilePath;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
 
 /**
@@ -25,7 +27,7 @@ import apidrive.directory.right.Rights;
  * @param subject   one of {@link apidrive.directory.right.Subjects}
  * @param with      name of the account or group, or the address; empty for a link and for everybody. For a bucket:
  *                  {@code everybody}, {@code all accounts}, or names with commas; empty if no grant is in force
- * @param creator   empty if an administrator's token created the share
+ * @param creator   the owner, who created the share or took it over; empty for an administrator's token
  * @param createdBy display name of the creator
  * @param withDisplayName display name of the account or group; empty for other recipients
  */
@@ -39,7 +41,8 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                             CASE WHEN subject = 'bucket' THEN directory.audience(share.space, share.entry) END)
                        AS receiver_name,
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
-                   COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
+                   CASE WHEN creator IS NULL THEN 'An administrator'
+                        ELSE COALESCE(author.display_name, 'A former colleague') END AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry, state,
                    receiver.display_name AS receiver_display_name, %s AS breaks_rules
               FROM directory.share JOIN directory.right USING (space, entry, subject)
@@ -57,11 +60,12 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                                            WHERE space = share.space AND entry = up.parent LIMIT 1) AS above)
                   SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
              CROSS JOIN LATERAL (
-                  SELECT CASE WHEN NOT (may_see OR may_add) THEN 'suspended'
-                              WHEN ends_at <= now() THEN 'ended'
+                  SELECT CASE WHEN ends_at <= now() THEN 'ended'
                               WHEN %s THEN 'used-up'
                               WHEN top <> '/' THEN 'in-trash'
-                              WHEN secret IS NOT NULL AND author.is_disabled OR receiver.is_disabled THEN 'disabled'
+                              WHEN directory.is_link(subject) AND NOT directory.may_share(creator, share.space)
+                              THEN 'stopped'
+                              WHEN receiver.is_disabled THEN 'disabled'
                               ELSE 'active' END AS state) AS status
             """.formatted(OldLinks.BREAKS_RULES, Links.IS_USED_UP);
 
@@ -94,9 +98,10 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         return creator.isPresent() && creator.equals(caller.account());
     }
 
-    /** Whether the share waits for a review, and has no rights until then. */
-    public boolean isSuspended() {
-        return state == ShareState.SUSPENDED;
+    /** Whether this is a link that only reads one file, or only uploads. A former owner gains little from it. */
+    public boolean isLowRisk() {
+        Set<Right> allowed = path.isFolder() ? Set.of(Right.ADD) : Set.of(Right.SEE, Right.READ);
+        return link.isPresent() && allowed.containsAll(rights.granted());
     }
 
     /** {@code link}, {@code account} (also for a group), {@code address}, {@code everybody} or {@code bucket}. */

@@ -5,15 +5,15 @@ import apidrive.common.text.UpperCase;
 
 /** Whether a share works, or else why not. If several reasons hold, the first of them counts. */
 public enum ShareState {
-    /** It has no rights until a review. */
-    SUSPENDED,
     /** Its end has passed. */
     ENDED,
     /** The link has reached its download limit. */
     USED_UP,
     /** Its file or folder is in the trash. */
     IN_TRASH,
-    /** The account behind the link, or the recipient's account, is disabled. */
+    /** The owner of the link may not share in its space now; see {@link LinkOwners}. */
+    STOPPED,
+    /** The recipient's account is disabled. */
     DISABLED,
     ACTIVE;
 

@@ -3,7 +3,6 @@ package apidrive.directory.share;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
-import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,7 +22,6 @@ import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
-import apidrive.directory.origin.WideningSql;
 import apidrive.directory.policy.LinkRules;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -35,8 +33,6 @@ import apidrive.directory.secret.Argon2Hash;
  * by its creator, and in the space of a group also by the managers. Thread-safe.
  */
 public final class ShareUpdates {
-    /** A share remembers each credential that has changed it, and credentials come and go. */
-    private static final int MAX_ORIGINS = 50;
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
     private static final String CURRENT = BY_ID + " AND share.space = ? AND share.entry = ?";
     /** Waits for a download that is being counted. */
@@ -50,8 +46,6 @@ public final class ShareUpdates {
             UPDATE directory.right
                SET may_see = ?, may_read = ?, may_add = ?, may_change = ?, may_delete = ?, ends_at = ?
              WHERE (space, entry, subject) IN (SELECT * FROM changed)""";
-    private static final String ORIGINS =
-            "SELECT count(*) FROM directory.origin WHERE space = ? AND share = ? AND " + WideningSql.IS_COUNTED;
 
     /** An empty field stays as it is. An empty value in one of the last three removes it. */
     public record Update(Optional<Rights> rights, Optional<Optional<Instant>> endsAt,
@@ -80,9 +74,9 @@ public final class ShareUpdates {
     }
 
     /**
-     * Returns the changed share. A new end or download limit reopens one that has ended. Throws FORBIDDEN, also for a
-     * suspended share and for the {@link LinkRules}; MALFORMED; QUOTA_EXCEEDED; and NOT_FOUND or FILE_NOT_FOUND if
-     * the share is in the trash, or has moved since it was read.
+     * Returns the changed share. A new end or download limit reopens one that has ended. Throws FORBIDDEN, also for
+     * the {@link LinkRules}; MALFORMED; QUOTA_EXCEEDED; and NOT_FOUND or FILE_NOT_FOUND if the share is in the trash,
+     * or has moved since it was read.
      */
     public Share update(Share share, Update update, Caller caller) {
         update.rights().ifPresent(rights -> Shares.requireValid(rights, share.path()));
@@ -106,9 +100,6 @@ public final class ShareUpdates {
         if (!mayShare || !ShareAccess.read(connection, caller).mayChange(old)) {
             throw FORBIDDEN.because("only its creator or a manager can change a share; delete it and share again");
         }
-        if (old.isSuspended()) {
-            throw FORBIDDEN.because("this share is suspended; keep it in the review first");
-        }
         Rights rights = hashed.rights().orElse(old.rights());
         Optional<String> password = hashed.password().orElse(old.link().flatMap(Share.Link::passwordHash));
         Optional<Instant> end = old.link().isEmpty() ? hashed.endsAt().orElse(old.endsAt())
@@ -117,7 +108,8 @@ public final class ShareUpdates {
                 hasNewRight(old, hashed) || old.state() == ShareState.ENDED, found.space(), old.id(),
                 rights.has(Right.SEE), rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE),
                 rights.has(Right.DELETE), end.orElse(null));
-        addOrigin(connection, found.space(), old.id(), caller);
+        Origins.record(connection, new Origins.Target(OriginKind.SHARE, old.id(), Optional.of(found.space())),
+                caller.actor());
         change.rows().add(1);
         Share changed = current(connection, found, old.id());
         change.log(Event.of(Action.SHARE, EntryPath.of(found)).withDetail(Shares.recipientAndRights(changed)));
@@ -151,14 +143,6 @@ public final class ShareUpdates {
             throw MALFORMED.because("the limit cannot be lower than the " + downloads + " downloads so far");
         }
         return limit;
-    }
-
-    private static void addOrigin(Connection connection, int space, UUID id, Caller caller) throws SQLException {
-        Origins.add(connection, new Origins.Target(OriginKind.SHARE, id, Optional.of(space)), caller.actor());
-        if (Sql.first(connection, ORIGINS, row -> row.getLong(1), space, id).orElseThrow() > MAX_ORIGINS) {
-            throw QUOTA_EXCEEDED.because("this share has been changed with " + MAX_ORIGINS + " different "
-                    + "credentials; delete it and share again");
-        }
     }
 
     private static Share current(Connection connection, Found found, UUID id) throws SQLException {

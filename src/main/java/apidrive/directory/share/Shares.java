@@ -56,9 +56,6 @@ public final class Shares {
     private static final String TOO_MANY = """
             SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject <> 'bucket' AND %s
              GROUP BY subject HAVING count(*) > ?""".formatted(Subjects.HAS_SHARE_LIMIT);
-    /** Locks like {@link Origins#lockAccount}, so that a removal from a group cannot miss the new share. */
-    private static final String LOCK_CREATOR = """
-            SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR NO KEY UPDATE""";
     private static final String OWNER = "SELECT account FROM directory.space WHERE name = ? AND account IS NOT NULL";
     private static final String DELETE_RIGHT = """
             DELETE FROM directory.right WHERE space = ? AND entry = ? AND subject = ?""";
@@ -73,64 +70,32 @@ public final class Shares {
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
     private static final String BY_IDS = Share.SELECT + "WHERE id = ANY (?)";
-    private static final String LINKS = "SELECT id FROM directory.share WHERE id = ANY (?) AND secret IS NOT NULL";
-    /** The foreign key of the share follows the subject of the right. */
-    private static final String SET_SUBJECT = """
-            UPDATE directory.right SET subject = ?
-             WHERE (space, entry, subject) IN (SELECT space, entry, subject FROM directory.share WHERE id = ?)""";
-    private static final String SET_SECRET = """
-            UPDATE directory.share SET secret = ?,
-                   creator = COALESCE((SELECT account FROM directory.account WHERE account = creator AND NOT is_group),
-                                      ?)
-             WHERE id = ?""";
     /**
      * The shares after an id that meet two conditions: one on the table, and one on {@link Share#SELECT}. Sorts first,
      * so that a page does not compute the paths of all later pages too.
      */
-    private static final String SORTED = """
+    static final String SORTED = """
             SELECT found.* FROM (SELECT id FROM directory.share WHERE id > ? AND (%s) ORDER BY id OFFSET 0) AS sorted,
                    LATERAL (%s AND id = sorted.id OFFSET 0) AS found
              ORDER BY sorted.id""";
     private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id";
     private static final String GIVEN = SORTED.formatted("""
-            creator = ?::uuid OR creator IS NULL AND ? OR space = ANY (ARRAY(
+            (creator = ?::uuid OR creator IS NULL) AND ? OR space = ANY (ARRAY(
                 SELECT space FROM directory.membership JOIN directory.space ON account = group_id
                  WHERE member = ?::uuid AND role <> 'viewer'
                  UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid))""",
             Share.SELECT + "WHERE true");
     private static final String RECEIVED = SORTED.formatted(
             "subject = ANY (?) AND space = COALESCE((SELECT space FROM directory.space WHERE name = ?::text), space)",
-            Share.SELECT + "WHERE top = '/' AND (ends_at IS NULL OR ends_at > now()) AND (may_see OR may_add)");
+            Share.SELECT + "WHERE top = '/' AND (ends_at IS NULL OR ends_at > now())");
     private static final String DELETE = """
             DELETE FROM directory.right AS granted USING directory.share
              WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
             """;
     private static final String DELETE_ONE = DELETE + "AND id = ? RETURNING share.space";
-    private static final String DELETE_ALL_OF = DELETE + "AND (creator = ? OR share.subject = ?)";
-    private static final String DELETE_ANONYMOUS = DELETE + "AND creator = ? AND share.subject !~ '^(account|link) '";
-    private static final String DELETE_UNAUTHORIZED = DELETE + """
-            AND creator = ? AND NOT (SELECT is_administrator FROM directory.account WHERE account = creator)
-            AND (SELECT account <> creator AND NOT is_group
-                   FROM directory.space JOIN directory.account USING (account) WHERE space.space = share.space)""";
-    /** The spaces of the groups in which the account in the placeholder cannot share. */
-    private static final String IN_LOST_GROUP = """
-            EXISTS (SELECT FROM directory.space JOIN directory.account AS team USING (account), directory.account AS me
-                     WHERE space.space = share.space AND team.is_group AND me.account = %s
-                       AND (me.is_disabled OR NOT me.is_administrator AND NOT EXISTS (
-                            SELECT FROM directory.membership
-                             WHERE member = me.account AND group_id = team.account AND role <> 'viewer')))""";
-    private static final String DELETE_TO_SELF = DELETE
-            + "AND creator = ? AND share.subject = 'account ' || creator AND " + IN_LOST_GROUP.formatted("creator");
-    /** What a bucket's policy or ACL gives to an account that has changed them. */
-    private static final String DELETE_GRANTS_TO_SELF = """
-            DELETE FROM directory.bucket_grant AS own USING directory.origin JOIN directory.share
-                ON %s AND share.subject = 'bucket'
-             WHERE origin.account = ? AND (own.space, own.bucket) = (share.space, share.entry)
-               AND own.subject = 'account ' || origin.account AND %s"""
-            .formatted(Origins.IS_OF_SHARE, IN_LOST_GROUP.formatted("origin.account"));
-    private static final String PASS_TO_GROUPS = """
-            UPDATE directory.share SET creator = (SELECT account FROM directory.space WHERE space = share.space)
-             WHERE creator = ? AND\s""" + IN_LOST_GROUP.formatted("creator");
+    private static final String DELETE_RECEIVED = DELETE + "AND share.subject = ?";
+    private static final String DELETE_GIVEN_TO_SELF =
+            DELETE_RECEIVED + " AND creator = ? AND NOT directory.may_share(creator, share.space)";
 
     /** What a share allows, and until when. */
     public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
@@ -168,13 +133,12 @@ public final class Shares {
     }
 
     /**
-     * Returns the secret of a link to its creator; empty if the master key has changed. No other account gets it, not
-     * even the manager of a group that has inherited the link: it would still know the secret after leaving the group,
-     * and a reset would have to find all links that it has seen. Tokens of the drive have no account, so they get it
-     * only from {@link #secretOfNew}.
+     * Returns the secret of a link to its owner; empty if the master key has changed. No other account gets it,
+     * because it would still know the secret after leaving the group. Tokens of the drive have no account, so they get
+     * it only from {@link #secretOfNew}.
      */
     public Optional<String> secret(Share share, Caller caller) {
-        return share.isCreatedBy(caller) && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
+        return share.isCreatedBy(caller) ? secretOfNew(share) : Optional.empty();
     }
 
     /** Reads what the caller may do with shares at this moment. */
@@ -185,19 +149,6 @@ public final class Shares {
     /** Returns the secret of a link that the caller has just created. */
     public Optional<String> secretOfNew(Share share) {
         return share.link().flatMap(link -> key.decrypt(link.encryptedSecret()));
-    }
-
-    /**
-     * Gives new secrets to those of these shares that are links. A link that belongs to no person passes to
-     * {@code keeper}, which can then read the secret. Checks no rights.
-     */
-    public void replaceSecrets(Connection connection, List<UUID> ids, UUID keeper) throws SQLException {
-        for (UUID id : Sql.rows(connection, LINKS, row -> row.getObject(1, UUID.class),
-                connection.createArrayOf("uuid", ids.toArray()))) {
-            String secret = Secret.random();
-            Sql.run(connection, SET_SUBJECT, Subjects.link(secret), id);
-            Sql.run(connection, SET_SECRET, key.encrypt(secret), keeper, id);
-        }
     }
 
     /** Returns those of these shares that exist. Checks no rights. */
@@ -213,18 +164,14 @@ public final class Shares {
     }
 
     /**
-     * Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. Throws
-     * UNAUTHENTICATED if its access has ended: a request can wait until a reset has given the links new secrets.
+     * Returns a page of the shares in the spaces where the caller is an editor, sorted by id. An administrator also
+     * gets its own in other spaces, and those of tokens.
      */
     public Page<Share> given(Caller caller, UUID after, PageLimit limit) {
         caller.limit().requireNone();
         UUID account = caller.account().orElse(null);
-        return database.inTransactionByIndex(connection -> {
-            Page<Share> page =
-                    Share.page(connection, GIVEN, limit, after, account, caller.isAdministrator(), account, account);
-            caller.actor().requireAccess(connection);
-            return page;
-        });
+        return database.inTransactionByIndex(connection ->
+                Share.page(connection, GIVEN, limit, after, account, caller.isAdministrator(), account, account));
     }
 
     /** Returns a page of the valid shares granted to the caller's account and groups, sorted by id. */
@@ -260,32 +207,14 @@ public final class Shares {
         }
     }
 
-    /**
-     * Makes a group the creator of the shares that an account created in its space, if the account may no longer share
-     * there. They go on working, except those that the account gave to itself.
-     */
-    public static void passToGroups(Connection connection, UUID creator) throws SQLException {
-        Sql.run(connection, DELETE_TO_SELF, creator);
-        Sql.run(connection, DELETE_GRANTS_TO_SELF, creator);
-        Sql.run(connection, PASS_TO_GROUPS, creator);
+    /** Deletes the shares that an account gave to itself in spaces where it may no longer share. */
+    public static void deleteGivenToSelf(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_GIVEN_TO_SELF, Subjects.account(account), account);
     }
 
-    /** Deletes the shares that an account created in the spaces of other people, unless it is an administrator. */
-    public static void deleteUnauthorized(Connection connection, UUID creator) throws SQLException {
-        Sql.run(connection, DELETE_UNAUTHORIZED, creator);
-    }
-
-    /**
-     * Deletes the shares that an account granted to IP addresses or to everybody, because the user could still use
-     * them without signing in.
-     */
-    public static void deleteAnonymous(Connection connection, UUID creator) throws SQLException {
-        Sql.run(connection, DELETE_ANONYMOUS, creator);
-    }
-
-    /** Deletes the shares that an account or group has created or received. */
-    public static void deleteAllOf(Connection connection, UUID account) throws SQLException {
-        Sql.run(connection, DELETE_ALL_OF, account, Subjects.account(account));
+    /** Deletes the shares that an account or group has received. */
+    public static void deleteReceived(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_RECEIVED, Subjects.account(account));
     }
 
     private Share create(Grant grant, String subject, Optional<Share.Link> link, Caller caller) {
@@ -354,19 +283,8 @@ public final class Shares {
 
     /** Whether the caller may create and end shares in the space of this {@link #owner}. */
     public static boolean mayShare(Connection connection, String owner, Caller caller) throws SQLException {
-        if (caller.account().isEmpty()) {
-            return caller.isAdministrator();
-        }
-        if (!caller.isAdministrator() && !isEditor(connection, owner, caller)) {
-            return false;  // a reader must not wait for its own account while it holds locks of this space
-        }
-        boolean isAdministrator = Sql.first(connection, LOCK_CREATOR, row -> row.getBoolean(1), caller.account().get())
-                .orElse(false);
-        return isAdministrator && caller.isAdministrator() || isEditor(connection, owner, caller);
-    }
-
-    private static boolean isEditor(Connection connection, String owner, Caller caller) throws SQLException {
-        return caller.accountAndGroups(connection).contains(Subjects.withRole(GroupRole.EDITOR, owner));
+        return caller.isAdministrator()
+                || caller.accountAndGroups(connection).contains(Subjects.withRole(GroupRole.EDITOR, owner));
     }
 
     static String recipientAndRights(Share share) {

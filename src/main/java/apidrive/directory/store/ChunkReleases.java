@@ -14,7 +14,7 @@ import apidrive.common.sql.Sql;
 /**
  * Releases the chunks of moved objects. The chunks stay for the restore window, because older backups know only them,
  * and they serve all reads meanwhile. They are released only while all pieces are intact, and none is in a
- * suspended store, and not if all dumps since the move have failed. Thread-safe.
+ * store that is being removed, and not if all dumps since the move have failed. Thread-safe.
  */
 public final class ChunkReleases {
     /** Twice the longest pause between dumps of the directory: after this time, a dump knows where new pieces are. */
@@ -24,7 +24,7 @@ public final class ChunkReleases {
             SELECT space, piece_set, pin,
                    EXISTS (SELECT FROM directory.piece JOIN directory.store USING (store)
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set)
-                              AND (is_damaged OR is_suspended OR failing_since IS NOT NULL)),
+                              AND (is_damaged OR failing_since IS NOT NULL)) OR %s,
                    EXISTS (SELECT FROM directory.piece
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set) AND is_damaged
                             GROUP BY stripe HAVING count(*) > parity_pieces)
@@ -32,7 +32,8 @@ public final class ChunkReleases {
                AND NOT EXISTS (SELECT FROM directory.dump_status
                                 WHERE ? AND changed_at < now() - interval '110 minutes'
                                   AND release_at - ? * interval '1 second' > COALESCE(dumped_at, '-infinity'))
-             ORDER BY release_at LIMIT ? FOR NO KEY UPDATE SKIP LOCKED""";
+             ORDER BY release_at LIMIT ? FOR NO KEY UPDATE SKIP LOCKED"""
+            .formatted(PieceSet.isInRemovedStore("moved"));
     private static final String SET_RELEASE =
             "UPDATE directory.piece_set SET release_at = ? WHERE space = ? AND piece_set = ?";
     private static final String RETIRE =

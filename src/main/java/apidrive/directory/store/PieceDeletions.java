@@ -63,14 +63,14 @@ public final class PieceDeletions {
                AND EXISTS (SELECT FROM directory.piece
                             WHERE piece.store = deletion.store AND piece.key = deletion.key)""";
     private static final String FINISH = "DELETE FROM directory.piece_deletion WHERE store = ? AND key = ?";
-    /** While a suspended store has pieces of an object, an earlier set may be its only copy outside that store. */
+    /** While a removed store has pieces of an object, an earlier set may be its only copy outside that store. */
     private static final String NEXT_RETIRED = """
             SELECT %s FROM directory.piece_set AS retired WHERE state = 'retired' AND due_at <= ?
                AND NOT EXISTS (SELECT FROM directory.piece_set AS later
                                 WHERE (later.space, later.pin) = (retired.space, retired.pin)
                                   AND later.state = 'active' AND %s)
              ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED"""
-            .formatted(PieceSet.COLUMNS, PieceSet.isInSuspendedStore("later"));
+            .formatted(PieceSet.COLUMNS, PieceSet.isInRemovedStore("later"));
     private static final String DELETE_PIECES = """
             WITH deleted AS (
                 DELETE FROM directory.piece

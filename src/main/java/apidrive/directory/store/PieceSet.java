@@ -20,16 +20,16 @@ public record PieceSet(int space, UUID id, Layout layout) {
     }
 
     /**
-     * Returns the condition that a piece of the set {@code alias} is in a suspended store. While no store is
-     * suspended, it reads no piece.
+     * Returns the condition that a piece of the set {@code alias} is in a computer or cloud that is being removed, and
+     * may not return it. While there is no such store, it reads no piece.
      */
-    static String isInSuspendedStore(String alias) {
+    static String isInRemovedStore(String alias) {
         return """
-                (EXISTS (SELECT FROM directory.store WHERE is_suspended) AND EXISTS (
+                (EXISTS (%2$s) AND EXISTS (
                     SELECT FROM directory.piece
                      WHERE (piece.space, piece.piece_set) = (%1$s.space, %1$s.piece_set)
-                       AND store = ANY (ARRAY(SELECT store FROM directory.store WHERE is_suspended))))"""
-                .formatted(alias);
+                       AND store = ANY (ARRAY(%2$s))))"""
+                .formatted(alias, "SELECT store FROM directory.store WHERE is_draining AND kind <> 'server'");
     }
 
     /** Returns the condition that a version with the {@code space} and {@code content} of {@code alias} is locked. */

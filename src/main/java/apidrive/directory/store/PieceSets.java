@@ -64,8 +64,7 @@ public final class PieceSets {
                 DO UPDATE SET due_at = excluded.due_at WHERE piece_set.due_at <= ?
             RETURNING %s""".formatted(PieceSet.COLUMNS);
     private static final String IS_FIXED = """
-            SELECT FROM directory.piece_set WHERE space = ? AND pin = ? AND state = 'active' AND is_fixed AND NOT %s"""
-            .formatted(PieceSet.isInSuspendedStore("piece_set"));
+            SELECT FROM directory.piece_set WHERE space = ? AND pin = ? AND state = 'active' AND is_fixed""";
     private static final String IS_LOCKED = """
             SELECT FROM directory.content WHERE space = ? AND content = ? AND %s"""
             .formatted(PieceSet.isLocked("content"));
@@ -80,7 +79,7 @@ public final class PieceSets {
                 SELECT FROM directory.piece_set JOIN directory.piece USING (space, piece_set)
                   LEFT JOIN directory.store USING (store)
                  WHERE piece_set.space = ? AND piece_set = ? AND state = 'writing' GROUP BY stripe
-                HAVING NOT bool_or(key IS NOT NULL AND (is_damaged OR is_suspended OR failing_since IS NOT NULL)))
+                HAVING NOT bool_or(key IS NOT NULL AND (is_damaged OR failing_since IS NOT NULL)))
                 AS complete""";
     private static final String ACTIVATE = """
             UPDATE directory.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL

@@ -32,13 +32,6 @@ public final class StoragePolicies {
              UNION
             SELECT space FROM directory.entry
              WHERE has_object_lock AND EXISTS (SELECT FROM directory.piece_set WHERE space = entry.space)
-             UNION
-            SELECT space.space FROM directory.store JOIN directory.space ON space.space = store.space
-             WHERE is_suspended
-             UNION
-            SELECT space.space FROM directory.store, directory.space
-             WHERE is_suspended AND store.space IS NULL
-               AND EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store AND piece.space = space.space)
             """;
     private static final String SET = """
             INSERT INTO directory.storage_policy
@@ -60,10 +53,10 @@ public final class StoragePolicies {
                   WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)
                  ORDER BY pin LIMIT ?)
             SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed, is_moved_in,
-                   location, data_pieces, parity_pieces, %s AS is_suspended, %s AS is_locked
+                   location, data_pieces, parity_pieces, %s AS is_locked
               FROM page LEFT JOIN directory.piece_set
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
-             ORDER BY page.pin""".formatted(PieceSet.isInSuspendedStore("piece_set"), PieceSet.isLocked("page"));
+             ORDER BY page.pin""".formatted(PieceSet.isLocked("page"));
 
     /** An object, and the layout that it should move to; empty if it should stay as it is. */
     public record Candidate(Movable object, Optional<Layout> target) {
@@ -88,14 +81,13 @@ public final class StoragePolicies {
         caller.requireSignIn();
         Layout layout = policy.layout();
         database.run(connection -> {
-            Origins.lockAccount(connection, caller.actor());
             int number = StoreRows.ownSpace(connection, space, caller);
             requireStores(connection, number, layout);
             if (Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
                     policy.minBytes(), policy.minAge().toSeconds()) > 0) {
                 boolean isAsSafeAsDefault = layout.location() == Location.SERVERS
                         && layout.parity() >= StoragePolicy.DEFAULT.layout().parity();
-                Origins.update(connection, Origins.Target.ofSpace(OriginKind.STORAGE_POLICY, number),
+                Origins.replace(connection, Origins.Target.ofSpace(OriginKind.STORAGE_POLICY, number),
                         !isAsSafeAsDefault, caller.actor());
                 Stores.audit(connection, caller, "set-storage-policy",
                         space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
@@ -129,7 +121,7 @@ public final class StoragePolicies {
 
     /**
      * Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. While
-     * the space {@linkplain #refusal may get no further pieces}, only suspended and locked ones move.
+     * the space {@linkplain #refusal may get no further pieces}, only locked ones move.
      */
     public List<Candidate> candidates(int space, StoragePolicy policy, UUID after, int limit, Instant now) {
         List<Candidate> page = page(space, after, limit, row -> candidate(row, space, Optional.of(policy), now));
@@ -166,9 +158,6 @@ public final class StoragePolicies {
                 : Optional.of(PieceSet.layout(row));
         if (row.getBoolean("is_locked")) {
             return new Candidate(object, StoragePolicy.targetIfLocked(current));
-        }
-        if (row.getBoolean("is_suspended")) {
-            return new Candidate(object, Optional.of(StoragePolicy.DEFAULT.layout()));
         }
         if (row.getBoolean("is_fixed") || policy.isEmpty()) {
             return new Candidate(object, Optional.empty());

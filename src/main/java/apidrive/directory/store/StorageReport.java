@@ -28,12 +28,11 @@ import apidrive.directory.right.Caller;
  * @param unreadable   the number of stripes that cannot be read until a store is back
  * @param unchecked    the number of contents and parts that may lack copies since the directory was restored
  * @param lost         the number of restored contents and parts whose bytes are gone
- * @param isInSuspendedStore whether a content still has pieces in a suspended store
  * @param error        why a move failed last; empty if none is failing
  */
 public record StorageReport(List<Share> stores, List<Layout> layouts, long chunkBytes, long chunks, long inlineBytes,
         long movedBytes, long waitingBytes, long degraded, long unreadable, long unchecked, long lost,
-        boolean isInSuspendedStore, Optional<String> error) {
+        Optional<String> error) {
     private static final String LAYOUTS = """
             SELECT DISTINCT location, data_pieces, parity_pieces FROM directory.piece_set
              WHERE space = ? AND state = 'active'""";
@@ -68,9 +67,6 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
               JOIN (SELECT space, content AS pin FROM directory.content
                      UNION ALL SELECT space, pin FROM directory.part) AS object USING (pin)
              WHERE space = ? AND lacks_copies""";
-    private static final String SUSPENDED = """
-            SELECT FROM directory.piece_set WHERE space = ? AND state = 'active' AND %s LIMIT 1"""
-            .formatted(PieceSet.isInSuspendedStore("piece_set"));
     private static final String ERROR = """
             SELECT error FROM directory.piece_set WHERE space = ? AND state = 'writing' AND error IS NOT NULL
              ORDER BY due_at DESC LIMIT 1""";
@@ -93,7 +89,6 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
             return new StorageReport(shares(connection, space),
                     Sql.rows(connection, LAYOUTS, PieceSet::layout, space), bytes[0], bytes[3], bytes[4], bytes[1],
                     bytes[2], stripes[0], stripes[1], revived[0], revived[1],
-                    Sql.exists(connection, SUSPENDED, space),
                     Sql.first(connection, ERROR, row -> row.getString(1), space));
         });
     }

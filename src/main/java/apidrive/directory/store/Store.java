@@ -10,12 +10,11 @@ import java.util.UUID;
  * @param space       the number of the space that may use it; empty if all spaces may
  * @param zone        stores with the same zone may fail together; empty for a zone of its own
  * @param isDraining  whether its pieces move to other stores, so that it can be removed
- * @param isSuspended whether it may belong to an intruder, so that its files move to the servers
  * @param usage       as of the last health check that passed
  * @param failure     empty if the last health check passed
  */
 public record Store(StoreAddress address, Optional<Integer> space, String name, String zone, boolean isDraining,
-        boolean isSuspended, StoreUsage usage, Optional<Failure> failure, Recheck recheck) {
+        StoreUsage usage, Optional<Failure> failure, Recheck recheck) {
 
     /** A store that has lost or changed one piece has probably lost more, so the scrub then reads all of them. */
     public enum Recheck {
@@ -40,7 +39,7 @@ public record Store(StoreAddress address, Optional<Integer> space, String name, 
 
     /** Whether the store is meant to keep pieces. */
     public boolean isUsable() {
-        return !isDraining && !isSuspended;
+        return !isDraining;
     }
 
     /** Whether new pieces may go to this store now. */

@@ -26,7 +26,7 @@ public final class StoreRows {
     /** The columns that {@link #store} reads. */
     static final String COLUMNS = """
             store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error,
-            recheck, is_suspended""";
+            recheck""";
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
     private static final String OWN_SPACE = """
             SELECT space, is_administrator OR 'manager ' || account = ANY (subjects)
@@ -96,7 +96,7 @@ public final class StoreRows {
         Optional<Store.Failure> failure = row.getString("error") == null ? Optional.empty()
                 : Optional.of(new Store.Failure(Instants.instant(row, "failing_since"), row.getString("error")));
         return new Store(address, Optional.ofNullable(row.getObject("space", Integer.class)), row.getString("name"),
-                row.getString("zone"), row.getBoolean("is_draining"), row.getBoolean("is_suspended"), usage, failure,
+                row.getString("zone"), row.getBoolean("is_draining"), usage, failure,
                 Store.Recheck.valueOf(UpperCase.of(row.getString("recheck"))));
     }
 }

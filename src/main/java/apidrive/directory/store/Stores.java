@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.origin.OriginKind;
@@ -171,7 +172,7 @@ public final class Stores implements StoreSecrets {
 
     public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
         Optional<Integer> owner = ownerOfNew(connection, space, caller);
-        Origins.lockAccount(connection, caller.actor());  // so that its concurrent requests count each other
+        Accounts.lockOwn(connection, caller.actor());  // so that its concurrent requests count each other
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }
@@ -187,7 +188,6 @@ public final class Stores implements StoreSecrets {
     public void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
             Caller caller) throws SQLException {
         Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
-        Origins.lockAccount(connection, caller.actor());
         String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
                 owner.orElse(null)).orElseThrow(() -> NOT_FOUND.because("there is no such store"));
         Origins.record(connection, new Origins.Target(OriginKind.STORE, id, owner), caller.actor());

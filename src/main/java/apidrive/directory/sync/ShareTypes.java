@@ -37,9 +37,8 @@ public final class ShareTypes {
                                WHEN (SELECT NOT is_group FROM directory.account
                                       WHERE account = substring(subject FROM '^account (.*)')::uuid) THEN 'PERSON'
                                ELSE 'GROUP' END AS type
-                     FROM directory.share JOIN directory.right USING (space, entry, subject)
-                    WHERE space = given.space AND entry = next.entry
-                      AND (may_see OR may_add) AND (ends_at IS NULL OR ends_at > now())) AS shared ON true"""
+                     FROM directory.share JOIN directory.right_in_force USING (space, entry, subject)
+                    WHERE space = given.space AND entry = next.entry) AS shared ON true"""
             .formatted(READ_AHEAD);
 
     private final Database database;

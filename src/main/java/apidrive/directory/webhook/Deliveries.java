@@ -19,7 +19,7 @@ public final class Deliveries {
     private static final Duration MAX_PAUSE = Duration.ofMinutes(15);  // a repaired receiver waits at most this long
     private static final int MAX_DOUBLINGS = 20;
 
-    private static final String IS_ACTIVE = "NOT is_paused AND NOT " + Webhook.IS_SUSPENDED;
+    private static final String IS_ACTIVE = "NOT is_paused AND NOT " + Webhook.IS_STOPPED;
     private static final String IS_DUE = """
             %s AND (retry_at IS NULL OR retry_at <= ?)
                AND (position <= %s OR epoch <> (SELECT epoch FROM directory.identity))"""
@@ -61,7 +61,7 @@ public final class Deliveries {
 
     /**
      * Sends the next messages of a webhook, at most 200. Stops at the first failure, and as soon as the webhook is
-     * paused, suspended or deleted. Returns whether it may have more to send now.
+     * paused, stopped or deleted. Returns whether it may have more to send now.
      */
     public boolean deliver(UUID id, Sender sender) {
         Optional<Pending> pending = read(id, clock.instant());

@@ -18,15 +18,15 @@ import apidrive.directory.FilePath;
  * @param folder          the path that it watches, whichever folder has that path
  * @param encryptedSecret signs the messages, once the master key has decrypted it
  * @param filters         an event is sent once if any of them matches
- * @param isSuspended     whether it waits for a review, or its creator's account is disabled
+ * @param isStopped       whether the people who created or resumed it may no longer share in the space
  * @param cursor          the next event to send
  */
 public record Webhook(UUID id, int space, FilePath folder, URI url, String encryptedSecret, List<EventFilter> filters,
-        Instant createdAt, boolean isPaused, boolean isSuspended, Cursor cursor, Progress progress) {
+        Instant createdAt, boolean isPaused, boolean isStopped, Cursor cursor, Progress progress) {
     /** The condition that the row {@code webhook} may send no names. */
-    static final String IS_SUSPENDED = """
-            (is_suspended OR EXISTS (SELECT FROM directory.origin JOIN directory.account USING (account)
-                                      WHERE origin.webhook = webhook.id AND is_disabled))""";
+    static final String IS_STOPPED = """
+            ((SELECT bool_or(directory.may_share(account, space)) FROM directory.origin
+               WHERE origin.webhook = webhook.id) IS FALSE)""";
     /** The position of the last row in the log of the row {@code webhook}. */
     static final String HEAD = "(SELECT COALESCE(max(position), 0) FROM directory.change WHERE space = webhook.space)";
     /** The query that {@link #of} reads, without its WHERE clause. */
@@ -36,7 +36,7 @@ public record Webhook(UUID id, int space, FilePath folder, URI url, String encry
                    (SELECT at FROM directory.change WHERE space = webhook.space AND position >= webhook.position
                      ORDER BY position LIMIT 1) AS behind_since, webhook.*
               FROM directory.webhook
-            """.formatted(IS_SUSPENDED, HEAD);
+            """.formatted(IS_STOPPED, HEAD);
 
     private static final String ARN = "arn:aws:sqs:::webhook-%s";
 

@@ -143,7 +143,12 @@ public final class Webhooks {
     static void update(Connection connection, Webhook webhook, Optional<Boolean> isPaused,
             Optional<List<EventFilter>> filters, Caller caller) throws SQLException {
         Sql.run(connection, UPDATE, isPaused.orElse(null), filters.map(EventFilter::json).orElse(null), webhook.id());
-        if (isPaused.orElse(webhook.isPaused()) != webhook.isPaused()
+        boolean isTakenOver = webhook.isStopped() && isPaused.equals(Optional.of(false));
+        if (isTakenOver) {
+            Origins.record(connection, new Origins.Target(OriginKind.WEBHOOK, webhook.id(),
+                    Optional.of(webhook.space())), caller.actor());
+        }
+        if (isTakenOver || isPaused.orElse(webhook.isPaused()) != webhook.isPaused()
                 || !filters.orElse(webhook.filters()).equals(webhook.filters())) {
             audit(connection, caller, "change-webhook", webhook);
         }

@@ -69,7 +69,7 @@ public final class Receivers implements Deliveries.Sender, AutoCloseable {
 
     /** Sends a test message at once, and returns like {@link #send}. Throws BUSY. */
     public Optional<String> test(Webhook webhook) {
-        return webhook.isSuspended() ? Optional.of("the webhook is suspended")
+        return webhook.isStopped() ? Optional.of("the webhook has stopped; resume it first")
                 : checks.run(() -> send(webhook, Message.test(webhook, clock.instant())));
     }
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import apidrive.common.sql.Database;
-import apidrive.directory.account.Audit;
 import apidrive.object.owner.AccessCheckJob;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -16,15 +15,15 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Cancels a long request within ten seconds after its session or credential was revoked, or the drive was closed to
- * strangers. Objects, blobs and chunks have no path whose rights a transfer could check again.
+ * Cancels a running request of any protocol within ten seconds after its session, credential or link has ended, or the
+ * drive was closed to strangers.
  */
 public final class AccessCheckFilter extends HttpFilter {
     private static final String SENDER = "apidrive.watched-sender";
 
     /** Passes the sender to the thread of the job, which must not use the request. */
     private static final class Sender {
-        private volatile Optional<Audit.Actor> actor = Optional.empty();
+        private volatile Optional<Database.Step> check = Optional.empty();
         private volatile BooleanSupplier admitsStrangers = () -> true;
     }
 
@@ -36,14 +35,14 @@ public final class AccessCheckFilter extends HttpFilter {
         this.directory = directory;
     }
 
-    /** Declares that the request must end with the access of this actor. */
-    static void watch(HttpServletRequest request, Audit.Actor actor) {
+    /** Declares that the request must end when this check of its sender throws UNAUTHENTICATED or LINK_NOT_FOUND. */
+    public static void watch(HttpServletRequest request, Database.Step check) {
         if (request.getAttribute(SENDER) instanceof Sender sender) {
-            sender.actor = Optional.of(actor);
+            sender.check = Optional.of(check);
         }
     }
 
-    /** Declares that the request must end with public access, unless it has an actor. */
+    /** Declares that the request must end with public access, unless it has a check of its own. */
     static void watchPublic(HttpServletRequest request, BooleanSupplier admitsStrangers) {
         if (request.getAttribute(SENDER) instanceof Sender sender) {
             sender.admitsStrangers = admitsStrangers;
@@ -62,8 +61,8 @@ public final class AccessCheckFilter extends HttpFilter {
     }
 
     private void check(Sender sender) {
-        if (sender.actor.isPresent()) {
-            directory.run(sender.actor.get()::requireAccess);
+        if (sender.check.isPresent()) {
+            directory.run(sender.check.get());
         } else if (!sender.admitsStrangers.getAsBoolean()) {
             throw UNAUTHENTICATED.because("this drive now needs a sign-in; send the request again with one");
         }

@@ -25,8 +25,6 @@ import jakarta.servlet.http.HttpServletResponse;
  * administrators do not wait for it, and rights from before the outage allow reading only.
  */
 public final class AccessFilter extends HttpFilter {
-    /** The attribute with a {@link Runnable} that repeats the check of an administrator. */
-    static final String RECHECK = "apidrive.admin.recheck";
     private static final String ADMIN = "apidrive.admin.caller";
     private static final String IDENTITY = "apidrive.admin.identity";
 
@@ -63,11 +61,6 @@ public final class AccessFilter extends HttpFilter {
         return actor(request);
     }
 
-    /** Checks the administrator again. A route that reads its body as a stream calls this before it acts. */
-    public static void recheck(HttpServletRequest request) {
-        ((Runnable) request.getAttribute(RECHECK)).run();
-    }
-
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
@@ -99,7 +92,6 @@ public final class AccessFilter extends HttpFilter {
             }
             request.setAttribute(ADMIN, caller);
             request.setAttribute(IDENTITY, identity);
-            request.setAttribute(RECHECK, (Runnable) () -> check(request, response));
         } else if (route.callers() == Route.Callers.PUBLIC && route.has(Route.Flag.POST_READS)) {
             authenticator.requireSignInUnlessPublic(request, PublicAccess.READ);
         } else if (route.callers() == Route.Callers.PUBLIC) {

@@ -237,6 +237,7 @@ public final class Authenticator {
     /** Returns an already authenticated client as a {@link Caller} for rights checks. */
     public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
         String client = client(request);
+        identity.ifPresent(known -> AccessCheckFilter.watch(request, actor(known, request)::requireAccess));
         String address = Subjects.address(client);
         boolean isAdmitted = identity.isPresent() || publicAccess().includes(needed(request));
         List<String> subjects = new ArrayList<>();
@@ -287,7 +288,7 @@ public final class Authenticator {
 
     /** Makes the request end with the access of an identity, and count as its transfer. */
     private void bind(HttpServletRequest request, Identity identity) {
-        AccessCheckFilter.watch(request, actor(identity, request));
+        AccessCheckFilter.watch(request, actor(identity, request)::requireAccess);
         Client.setPrincipal(ownerOf(identity));
     }
 

@@ -41,7 +41,7 @@ public final class RouteTable {
         /api/drive/{account/*,password-link/*}      jax-rs    own      client   read     any-case no-store directory
         /api/drive/{shares/*,people,search,recent}  jax-rs    own      client   read     any-case no-store directory
         /api/drive/{storage/*,encryption/*}         jax-rs    own      client   read     any-case no-store directory
-        /api/drive/{webhooks/*,groups/*}            jax-rs    own      client   read     any-case no-store directory
+        /api/drive/{webhooks/*,groups/*,review/*}   jax-rs    own      client   read     any-case no-store directory
         /api/drive/favourites/*                     jax-rs    own      client   read     any-case no-store directory
         /api/drive/sign-on/*                        jax-rs    own      client   none     no-store directory
         /api/drive/join                             jax-rs    own      client   none     no-store directory

@@ -1,7 +1,6 @@
 package apidrive.legacy.cloudstrype;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
-import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -50,13 +49,6 @@ public final class Call {
             identity = authenticator.require(request);
         }
         return identity;
-    }
-
-    /** Throws UNAUTHENTICATED if the client that {@link #identity} has returned is no longer signed in as that. */
-    void recheck() {
-        if (identity != null && !authenticator.require(request).equals(identity)) {
-            throw UNAUTHENTICATED.because("your rights have changed; sign in again");
-        }
     }
 
     /** Returns the client's account name, which is also its space's name. Throws FORBIDDEN if it has no account. */

@@ -11,12 +11,9 @@ import apidrive.http.form.Form;
 public record Input(Form form) {
     private static final int MAX_TEXTS = 1_000;  // as in a JSON array; a short one takes 25 times its size in memory
 
-
-    /** Reads the body. Then checks the client again, because a slow body can outlast a password reset. */
+    /** Reads the body. */
     public static Input of(Call call) {
-        Form form = Form.read(call.request());
-        call.recheck();
-        return new Input(form);
+        return new Input(Form.read(call.request()));
     }
 
     public Optional<String> text(String... names) {

@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends long requests whose client has lost its right, as by a reset. Even an upload whose commit would fail could
+ * Ends long requests whose client has lost its right. Even an upload whose commit would fail could
  * otherwise keep its slots, and its part of the quota, for days. Also checks cached credentials. Thread-safe.
  *
  * <p>Rejected: a check between reads, because a client can send bytes that are not part of the file.
  */
 public final class AccessCheckJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(AccessCheckJob.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration INTERVAL = Duration.ofSeconds(4);  // twice this is less than ten seconds
     /** HTTP statuses. Other obstacles, such as a WebDAV lock or a full quota, may be gone when the upload ends. */
     private static final Set<Integer> ACCESS_DENIED = Set.of(401, 403, 404);
 
@@ -58,7 +58,7 @@ public final class AccessCheckJob implements Job {
     }
 
     /**
-     * Runs {@code check} on another thread every five seconds. If that denies access or throws UPLOAD_LOCKED, cancels
+     * Runs {@code check} on another thread every four seconds. If that denies access or throws UPLOAD_LOCKED, cancels
      * the request of this thread, if it has one.
      */
     public Watch watch(Runnable check) {

@@ -46,17 +46,6 @@ public final class OpenObject {
                 : openRange(from, to), tree);
     }
 
-    /** Returns a view that runs {@code check} before it returns each block. An exception from it ends the read. */
-    public OpenObject withCheck(Runnable check) {
-        return new OpenObject(object, (from, to) -> {
-            RangeReader range = openRange(from, to);
-            return range.decodedAs(() -> {
-                check.run();
-                return range.next();
-            });
-        }, tree);
-    }
-
     /** Returns a view that runs {@code onRead} before it opens a range. An exception from it prevents the read. */
     public OpenObject withListener(Runnable onRead) {
         return new OpenObject(object, this::openRange, tree, onRead);

@@ -92,7 +92,7 @@ public final class CloudAccounts {
                 return Optional.empty();
             }
             Account account = ExternalSignIn.lock(connection, found.get().account());
-            if (!findSignIn(connection, grant).equals(found)) {  // a password reset had the lock first
+            if (!findSignIn(connection, grant).equals(found)) {  // it was disconnected meanwhile
                 return Optional.empty();
             }
             Sessions.Opened session = ExternalSignIn.open(connection, account, grant.provider().title(), device);

@@ -24,6 +24,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.FilePath;
 import apidrive.directory.mail.MailStatus;
 import apidrive.testing.Ports;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
@@ -31,8 +32,6 @@ import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PUT;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -91,6 +90,19 @@ class NewsTest {
     }
 
     @Test
+    void a_manager_hears_once_of_links_that_have_stopped() {
+        person("max");
+        TestClient lea = person("lea");
+        TestAccounts.createGroup(admin, "sales", "max:manager", "lea:editor");
+        createLink(lea, "sales/");
+
+        admin.ok("DELETE", "/api/admin/accounts/sales/members/lea");
+
+        assertThat(mailsAfter(3, "max")).singleElement().asString().contains("1 link has stopped in “sales”");
+        assertThat(mailsAfter(60, "max")).hasSize(1);
+    }
+
+    @Test
     void many_dropped_files_make_at_most_six_mails_a_day() {
         TestClient cy = person("cy");
         cy.write(FILES + "cy/Inbox/", "");
@@ -131,7 +143,7 @@ class NewsTest {
     void a_name_cannot_pose_as_a_link_or_as_our_text() {
         FilePath folder = FilePath.parse("ada", "x”.\r\n\r\nBcc: a@evil．com\u202e/");
         News news = new News(List.of(), List.of(new News.Arrival(folder, 1_000,
-                List.of("https://evil.com/\u02ee <b>''", "é".repeat(64)), Instant.EPOCH)));
+                List.of("https://evil.com/\u02ee <b>''", "é".repeat(64)), Instant.EPOCH)), List.of());
 
         Mail mail = NewsMail.of(news, "ada@example.org", URL);
 

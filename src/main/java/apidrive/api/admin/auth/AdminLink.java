@@ -34,7 +34,7 @@ public final class AdminLink {
                 Optional.of(endsAt));
         Audit.recordSuccess(connection, actor, "create-link", link.name());
         TokenText token = Credentials.create(connection, link);
-        Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, token.id()), actor);
+        Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, token.id()), actor);
         return of(url, token);
     }
 }

@@ -81,7 +81,7 @@ public final class TokenResource {
         database.run(connection -> {
             Audit.recordSuccess(connection, actor, "create-" + kind, draft.name());
             Credentials.insert(connection, token, draft);
-            Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, token.id()), actor);
+            Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, token.id()), actor);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());
     }

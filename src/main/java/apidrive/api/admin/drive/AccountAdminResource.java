@@ -23,7 +23,6 @@ import apidrive.directory.right.GroupRole;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
-import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -41,7 +40,6 @@ import jakarta.ws.rs.core.StreamingOutput;
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 public final class AccountAdminResource {
-    private static final int MAX_LOCKED_NAMES = 50;  // in an answer; the audit log has all
 
     private final Accounts accounts;
     private final Members members;
@@ -64,7 +62,7 @@ public final class AccountAdminResource {
     @Path("accounts")
     public StreamingOutput list(@Context HttpServletRequest request) {
         Stream<Document> all = accounts.allWithFacts().map(one -> describe(one.getKey(), one.getValue()));
-        return out -> DocumentWriter.stream(all, request).write(new AdministratorAnswer(out, request));
+        return DocumentWriter.stream(all, request);
     }
 
     private static Document describe(Account account, AccountFacts facts) {
@@ -76,7 +74,7 @@ public final class AccountAdminResource {
                 .with("Managers", facts.managers()).with("Viewers", facts.viewers())
                 .with("Used", facts.used()).with("Quota", facts.quota().orElse(null))
                 .with("Provider", facts.provider().orElse(null)).with("IsPaused", facts.isPaused())
-                .with("SignedInAt", facts.signedInAt().orElse(null))
+                .with("SignedInAt", facts.signedInAt().orElse(null)).with("LockedAt", facts.lockedAt().orElse(null))
                 .with("CreatedAt", account.createdAt());
     }
 
@@ -119,18 +117,14 @@ public final class AccountAdminResource {
 
     @POST
     @Path("accounts/{name}/password-link")
-    public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
-            @QueryParam("lockNewAccounts") boolean includesNew, @Context HttpServletRequest request) {
-        Audit.Actor actor = AccessFilter.actor(request);
-        if (!locksOut && !includesNew) {
-            return describe(name, passwords.links().create(name, actor));
-        }
-        PasswordLinks.LockOut done = passwords.links().lockOut(name, includesNew, actor);
-        return done.link().map(link -> describe(name, link))
-                .orElseGet(() -> new Document().with("Name", name).with("Url", null).with("EndsAt", null))
-                .with("AlsoLocked", done.alsoLocked().stream().limit(MAX_LOCKED_NAMES).toList())
-                .with("AlsoLockedCount", done.alsoLocked().size())
-                .with("SuspendedMemberships", done.suspendedMemberships());
+    public Document passwordLink(@PathParam("name") String name, @Context HttpServletRequest request) {
+        return describe(name, passwords.links().create(name, AccessFilter.actor(request)));
+    }
+
+    @POST
+    @Path("accounts/{name}/lock")
+    public void lock(@PathParam("name") String name, @Context HttpServletRequest request) {
+        accounts.lockOut(name, AccessFilter.actor(request));
     }
 
     /** Invites an account again. {@code Email} must be its address, so that an administrator has seen it. */

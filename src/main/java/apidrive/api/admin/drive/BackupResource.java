@@ -21,7 +21,6 @@ import apidrive.drive.backup.Snapshot;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
-import apidrive.http.auth.AdministratorAnswer;
 import com.google.common.io.CountingOutputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
@@ -83,7 +82,7 @@ public final class BackupResource {
         return out -> {
             CountingOutputStream sent = new CountingOutputStream(out);
             try {
-                Snapshot.write(directory, masterKey.get(), new AdministratorAnswer(sent, request));
+                Snapshot.write(directory, masterKey.get(), sent);
             } catch (RuntimeException e) {
                 if (sent.getCount() == 0) {  // the client can still get a problem document
                     throw e;
@@ -99,10 +98,8 @@ public final class BackupResource {
     @POST
     @Path("segments/{number}")
     @Produces(Label.OCTETS)
-    public byte[] segment(@PathParam("number") int number, InputStream body, @Context HttpServletRequest request)
-            throws IOException {
+    public byte[] segment(@PathParam("number") int number, InputStream body) throws IOException {
         String line = new String(body.readNBytes(CatalogItem.MAX_LINE_BYTES), UTF_8);
-        AccessFilter.recheck(request);
         return segments.read(CatalogItem.parse(line), number).encode();
     }
 

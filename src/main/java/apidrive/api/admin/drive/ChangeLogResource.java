@@ -26,7 +26,6 @@ import apidrive.directory.log.Slice;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Fields;
-import apidrive.http.auth.AdministratorAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -71,7 +70,7 @@ public final class ChangeLogResource {
         return Answer.of(200).with("Content-Type", "text/csv" + Answer.CHARSET)
                 .with("Content-Disposition", Disposition.of(true, Optional.of("changes.csv")))
                 .body(out -> AbortedResponseFilter.guard(request, "export of the log",
-                        () -> write(filter, first, new AdministratorAnswer(out, request))))
+                        () -> write(filter, first, out)))
                 .toResponse();
     }
 

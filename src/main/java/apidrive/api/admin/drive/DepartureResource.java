@@ -40,12 +40,12 @@ public final class DepartureResource {
     @POST
     @Consumes(Format.JSON_TYPE)
     public Document leave(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
-        Fields fields = new Fields(body).only("Files", "Successor", "IsDistrusted");
-        Departures.Leaver leaver = new Departures.Leaver(name, fields.flag("IsDistrusted").orElse(false));
+        Fields fields = new Fields(body).only("Files", "Successor", "Links");
+        Departures.Leaver leaver = new Departures.Leaver(name, fields.ids("Links"), fields.text("Successor"));
         Audit.Actor actor = AccessFilter.actor(request);
         boolean isDeleted = switch (fields.required("Files")) {
             case "hand-over" -> {
-                departures.handOver(leaver, fields.required("Successor"), actor);
+                departures.handOver(leaver, actor);
                 yield true;
             }
             case "keep" -> {

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
     "Lists what you share, or what is shared with you.",
     "Each line has the id of a share, its path, its link or recipient, its rights and its limits."})
 public final class SharesCommand extends Subcommand {
-    private static final Map<String, String> PROBLEMS = Map.of("suspended", "suspended", "ended", "ended",
-            "used-up", "used up", "in-trash", "in the trash", "disabled", "the account is disabled");
+    private static final Map<String, String> PROBLEMS = Map.of("stopped", "stopped: its owner may no longer share",
+            "ended", "ended", "used-up", "used up", "in-trash", "in the trash", "disabled", "the account is disabled");
 
     @Option(names = "--with-me", description = "List what others share with you and your groups.")
     private boolean isWithMe;

@@ -69,7 +69,8 @@ public record ApplicationRoutes(Applications applications, Credentials credentia
     }
 
     private Answer delete(Call call) {
-        applications.delete(own(call), call.actor());
+        Application application = own(call);
+        applications.delete(application.id(), application.name(), call.actor());
         return Answer.of(HttpServletResponse.SC_NO_CONTENT);
     }
 

@@ -1,0 +1,80 @@
+package apidrive.directory.review;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.SECOND_FACTOR;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.Directory;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Applications;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Members;
+import apidrive.directory.factor.SecondFactors;
+import apidrive.directory.key.JoinTokens;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.provider.ProviderKind;
+import apidrive.directory.provider.Providers;
+import apidrive.directory.right.Caller;
+import apidrive.directory.s3.BucketLocks;
+import apidrive.directory.s3.Lifecycles;
+import apidrive.directory.share.Shares;
+import apidrive.directory.store.StoragePolicies;
+import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.store.Stores;
+import apidrive.directory.webhook.Webhooks;
+
+/** Removes a grant of any kind by its ordinary operation. No file is deleted. Thread-safe. */
+public record Removals(Directory directory, Database database, Shares shares, Stores stores, Providers providers,
+        SecondFactors factors) {
+    /** Their ordinary operations need an administrator, or else the owner's password or code. */
+    private static final Set<OriginKind> BY_ADMINISTRATORS = Set.of(OriginKind.ACCOUNT, OriginKind.ADMINISTRATOR,
+            OriginKind.EMAIL, OriginKind.SECOND_FACTOR, OriginKind.PROVIDER, OriginKind.JOIN_TOKEN);
+
+    /** Removes a grant that is in a review of the caller. Throws FORBIDDEN, and what the operation throws. */
+    void remove(ReviewItem item, Caller caller) {
+        if (BY_ADMINISTRATORS.contains(item.kind()) && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("change this under Security on your account page, or ask an administrator");
+        }
+        Audit.Actor actor = caller.actor();
+        Accounts accounts = new Accounts(database);
+        String name = item.name().orElse("");
+        String space = item.space().orElse("");
+        switch (item.kind()) {
+            case SHARE -> shares.delete(item.target(), caller);
+            case CREDENTIAL -> new Credentials(database)
+                    .revoke(item.details().text("Account").map(accounts::get).map(Account::id), item.target(), actor);
+            case ACCOUNT -> accounts.lockOut(name, actor);
+            case ADMINISTRATOR -> database.run(connection -> demote(connection, name, actor));
+            case MEMBER -> new Members(database).remove(space, name, actor);
+            case EMAIL -> accounts.setEmail(name, Optional.empty(), actor);
+            case SECOND_FACTOR -> factors.removeLost(name, actor);
+            case ENCRYPTION_KEY -> new AccountKeys(database).delete(item.target(), actor);
+            case PROVIDER -> providers.turnOff(ProviderKind.parse(item.details().text("Kind").orElseThrow()), actor);
+            case STORE -> stores.remove(item.space(), item.target(), caller);
+            case STORAGE_POLICY -> new StoragePolicies(database).set(space, StoragePolicy.DEFAULT, caller);
+            case WEBHOOK -> new Webhooks(directory, database, stores::mayAdd).delete(space, item.target(), caller);
+            case APPLICATION -> new Applications(database).delete(item.target(), name, actor);
+            case LIFECYCLE -> new Lifecycles(directory, database).set(space, name, caller, List.of());
+            case OBJECT_LOCK -> new BucketLocks(directory, database)
+                    .set(space, name, caller, new BucketLocks.Configuration(Optional.empty()));
+            case JOIN_TOKEN -> database.run(connection -> JoinTokens.revoke(connection, item.target(), actor));
+        }
+    }
+
+    private static void demote(Connection connection, String name, Audit.Actor actor) throws SQLException {
+        if (actor.account().equals(Optional.of(Accounts.get(connection, name).id()))) {
+            throw MALFORMED.because("these are your own rights, which you need for this review");
+        }
+        Accounts.setAdministrator(connection, name, false, actor);
+    }
+}
