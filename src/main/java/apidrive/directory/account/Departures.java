@@ -117,6 +117,7 @@ public final class Departures {
                         + "copy the files to a group, or keep the account, or delete the files");
             }
             Audit.recordSuccess(connection, actor, "leave", person.name() + " files=hand-over to=" + heir.name());
+            disable(connection, person, actor);
             if (preview.hasFiles()) {
                 replaceWithGroup(connection, person, actor);
                 Members.set(connection, person.name(), heir.name(), Optional.of(GroupRole.MANAGER), actor);
@@ -137,12 +138,12 @@ public final class Departures {
         return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
             Account person = lock(connection, leaver, actor);
             handOverLinks(connection, leaver, actor);
+            AccountKeys.requireNoLastKeys(person, preview(connection, person).lastKeyOf());
+            disable(connection, person, actor);
             if (Spaces.isEmpty(connection, person.name())) {
                 delete(connection, person, actor);
                 return true;
             }
-            AccountKeys.requireNoLastKeys(person, preview(connection, person).lastKeyOf());
-            disable(connection, person, actor);
             if (SpacePurge.start(connection, person.name())) {
                 Audit.recordSuccess(connection, actor, "leave", person.name() + " files=delete");
             }

@@ -21,7 +21,9 @@ import apidrive.directory.log.EntryPath;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Roles;
 
 /** The object lock of buckets. Methods throw BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class BucketLocks {
@@ -54,13 +56,15 @@ public final class BucketLocks {
 
     /**
      * Turns object lock on for good, and sets or removes the default retention. Existing versions do not change. Only
-     * for the owner, and not for limited keys. Throws INVALID_RETENTION, and BUCKET_STATE without versioning.
+     * for the owner and administrators, and not for limited keys. Throws INVALID_RETENTION, and BUCKET_STATE without
+     * versioning.
      */
     public void set(String space, String name, Caller caller, Configuration configuration) {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
-            LockRights.requireUnlimitedOwner(change.connection(), space, caller);
+            caller.limit().requireNone();
+            Roles.require(change.connection(), space, caller, GroupRole.MANAGER, "change object locks in it");
             if (bucket.versioning() != Bucket.Versioning.ENABLED) {
                 throw BUCKET_STATE.because("object lock needs versioning; enable that first");
             }

@@ -180,7 +180,8 @@ class BreakInTest {
             admin.ok("PUT", ACCOUNTS + other, "IsAdministrator", true);
             createGroup(thief, team, name + ":editor");
             thief.ok("PUT", "/api/drive/account/email", "Email", other + "@example.org", "Password", PASSWORD);
-            thief.ok("POST", "/oauth2/applications/", "name", "App", "redirect_uris", "https://app.example/back");
+            thief.post("/oauth2/applications/register/", "name=App&redirect_uris=https://app.example/back",
+                    "Content-Type", "application/x-www-form-urlencoded").ok();
             thief.ok("POST", "/api/admin/tokens", "Name", "script", "Kind", "writer");
             TestFactor.setUp(node, thief);
             s3.client().createBucket(create -> create.bucket(other).objectLockEnabledForBucket(true));

@@ -163,6 +163,7 @@ class NewsTest {
         node.directory().execute("""
                 UPDATE directory.share SET created_at = created_at - AGE;
                 UPDATE directory.change SET logged_at = logged_at - AGE;
+                UPDATE directory.link_stop SET stopped_at = stopped_at - AGE;
                 UPDATE directory.notification SET seen_until = seen_until - AGE, mailed_until = mailed_until - AGE,
                        sent_at = ARRAY(SELECT unnest(sent_at) - AGE)"""
                 .replace("AGE", "interval '" + minutes + " minutes'"));
