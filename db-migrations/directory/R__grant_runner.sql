@@ -46,6 +46,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.rewind, directory.rewind_step 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.bucket_name, directory.open_bucket, directory.bucket_grant,
       directory.object_acl, directory.access_control TO "${runner}";
 GRANT SELECT ON directory.grant_in_force, directory.right_in_force TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.accepted_bucket TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.webhook TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.lifecycle TO "${runner}";
 GRANT SELECT, INSERT ON directory.lifecycle_rule TO "${runner}";

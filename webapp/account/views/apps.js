@@ -8,6 +8,7 @@ import { send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
 import { date, plural, sentence, until } from '../../shared/format.js';
+import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
@@ -41,7 +42,8 @@ export const apps = {
         el('ul', { class: 'rows' },
           all.filter((one) => one.Kind === kind.id && !one.IsDevice)
             .map((one) => (one.IsEnded ? endedRow(one, reload)
-              : credentialRow(one, reload, describeLimit(one, account)))))))];
+              : credentialRow(one, reload, describeLimit(one, account))))))),
+      await acceptedBuckets(reload)];
   },
 };
 

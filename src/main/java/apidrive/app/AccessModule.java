@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.api.accounts.AcceptedBucketResource;
 import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
@@ -34,6 +35,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.EncryptedSpaces;
 import apidrive.directory.Spaces;
+import apidrive.directory.access.AcceptedBuckets;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.AccountKeys;
@@ -207,6 +209,7 @@ final class AccessModule implements AutoCloseable {
                 new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
                 new SearchResource(authenticator, search, new Recipients(database)),
                 new RecentResource(authenticator, new RecentFiles(database)),
+                new AcceptedBucketResource(authenticator, new AcceptedBuckets(database)),
                 new FavouritesResource(authenticator, new Favourites(database)),
                 policy.resource(),
                 new LdapResource(new LdapSetup(database, new Providers(database, masterKey), clock)),

@@ -32,6 +32,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.RowCountJob;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
+import apidrive.directory.access.AcceptedBuckets;
 import apidrive.directory.access.BucketAccess;
 import apidrive.directory.access.BucketGuests;
 import apidrive.directory.access.BucketNames;
@@ -261,9 +262,9 @@ final class DriveModule implements AutoCloseable {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new BucketSettings(directory, database),
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
                 new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
-                new BucketGuests(database), new BucketNotifications(directory, database),
-                new Lifecycles(directory, database), new BucketLocks(directory, database),
-                new VersionLocks(directory, database), responder);
+                new BucketGuests(database), new AcceptedBuckets(database),
+                new BucketNotifications(directory, database), new Lifecycles(directory, database),
+                new BucketLocks(directory, database), new VersionLocks(directory, database), responder);
         Optional<ConfiguredKey> configured = context.config().protocols().s3Key()
                 .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));
         return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.authenticator(),

@@ -1,8 +1,10 @@
 package apidrive.api.s3;
 
+import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -26,7 +28,10 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Funct
     record Target(String space, Drive drive) {
     }
 
-    /** Returns the target of the request's address. Throws FORBIDDEN if the sender is a guest without the action. */
+    /**
+     * Returns the target of the request's address. Throws FORBIDDEN if the sender is a guest without the action, and
+     * BUCKET_NOT_FOUND for a guest's signed write, unless it names the owner or its account has accepted the bucket.
+     */
     Target target(Operation operation) {
         Optional<String> expected = request.header("x-amz-expected-bucket-owner");
         // Programs ask whether their bucket exists, and otherwise create it. They must not find that of a stranger.
@@ -41,18 +46,27 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Funct
         requireGuestRequest();
         if (operation == Operation.DELETE_OBJECTS) {
             storage.guests().requireAnywhere(claim.get(), action, caller().asGuest());
-            return new Target(claim.get().spaceName(), drives.apply(caller().asGuest()));
+        } else {
+            boolean hasPrefix = action.isListing() && operation != Operation.HEAD_BUCKET;
+            String key = hasPrefix ? request.parameter("prefix").orElse("") : request.key();
+            storage.guests().require(claim.get(), request.bucket(), key, action, caller().asGuest());
         }
-        boolean hasPrefix = action.isListing() && operation != Operation.HEAD_BUCKET;
-        return guest(claim.get(), request.bucket(), hasPrefix ? request.parameter("prefix").orElse("") : request.key(),
-                action);
+        boolean isWrite = action == BucketAction.PUT_OBJECT || action == BucketAction.DELETE_OBJECT;
+        if (isWrite && expected.isEmpty()) {
+            sender.account().ifPresent(account -> requireAccepted(account, claim.get()));
+        }
+        return guest(claim.get());
     }
 
     /** Returns the target of the source of a copy. Throws FORBIDDEN if the sender is a guest that may not read it. */
     Target source(String bucket, String key, boolean hasVersionId) {
         Optional<String> expected = request.header("x-amz-source-expected-bucket-owner");
-        return foreign(bucket, expected).map(claim -> guest(claim, bucket, key, reading(hasVersionId)))
-                .orElseGet(() -> own(expected));
+        Optional<BucketNames.Claim> claim = foreign(bucket, expected);
+        if (claim.isEmpty()) {
+            return own(expected);
+        }
+        storage.guests().require(claim.get(), bucket, key, reading(hasVersionId), caller().asGuest());
+        return guest(claim.get());
     }
 
     private Optional<BucketAction> action(Operation operation) {
@@ -98,10 +112,15 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Funct
                 .filter(claim -> expectedOwner.stream().allMatch(claim.spaceName()::equals));
     }
 
-    private Target guest(BucketNames.Claim claim, String bucket, String key, BucketAction action) {
-        Caller guest = caller().asGuest();
-        storage.guests().require(claim, bucket, key, action, guest);
-        return new Target(claim.spaceName(), drives.apply(guest));
+    private void requireAccepted(UUID account, BucketNames.Claim claim) {
+        if (!storage.accepted().contains(account, claim)) {
+            throw BUCKET_NOT_FOUND.because("you have no bucket of this name; to write to that of " + claim.spaceName()
+                    + ", accept it under Apps and keys on your account page, or send x-amz-expected-bucket-owner");
+        }
+    }
+
+    private Target guest(BucketNames.Claim claim) {
+        return new Target(claim.spaceName(), drives.apply(caller().asGuest()));
     }
 
     private Target own(Optional<String> expectedOwner) {

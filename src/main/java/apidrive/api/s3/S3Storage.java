@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import apidrive.directory.access.AcceptedBuckets;
 import apidrive.directory.access.BucketAccess;
 import apidrive.directory.access.BucketGuests;
 import apidrive.directory.access.BucketNames;
@@ -18,6 +19,6 @@ import apidrive.http.download.ObjectResponder;
 /** What S3 asks the directory itself. {@code responder} limits concurrent downloads. */
 public record S3Storage(Buckets buckets, BucketSettings settings, Keys keys, KeyDeletions deletions,
         KeyListing listing, Multiparts multiparts, BucketAccess access, BucketNames names, BucketGuests guests,
-        BucketNotifications notifications, Lifecycles lifecycles, BucketLocks bucketLocks, VersionLocks versionLocks,
-        ObjectResponder responder) {
+        AcceptedBuckets accepted, BucketNotifications notifications, Lifecycles lifecycles, BucketLocks bucketLocks,
+        VersionLocks versionLocks, ObjectResponder responder) {
 }

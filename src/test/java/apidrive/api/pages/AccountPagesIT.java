@@ -294,6 +294,30 @@ class AccountPagesIT {
     }
 
     @Test
+    void the_bucket_of_a_colleague_is_accepted_and_removed() {
+        try (TestS3 colleague = TestS3.on(node, "collector")) {
+            colleague.client().createBucket(create -> create.bucket("reports").acl("authenticated-read"));
+        }
+        register("reporter");
+        open("/account/#apps");
+        signIn("reporter");
+        browser.click("Accept a bucket");
+        browser.type("bucket", "report");
+        browser.type("owner", "collector");
+        browser.click("Accept bucket");
+        browser.awaitText("check both names");
+        browser.assertFitsAndIsAccessible("account-accept-bucket");
+        browser.type("bucket", "s");
+        browser.click("Accept bucket");
+
+        browser.awaitText("Belongs to collector");
+        browser.assertFitsAndIsAccessible("account-accepted-buckets");
+        browser.clickOn("[aria-label='Remove: reports']");
+        browser.click("Remove bucket");
+        browser.await("an empty list", () -> !browser.text().contains("Belongs to collector"));
+    }
+
+    @Test
     void an_app_password_is_limited_to_adding_in_a_folder() {
         String dana = register("dana");
         call(dana, "PUT", "files/dana/Backups/Laptop/old.txt", "old");

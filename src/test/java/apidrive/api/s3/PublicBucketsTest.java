@@ -34,11 +34,13 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.CORSRule;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.OwnershipControlsRule;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Policies and ACLs, as anonymous clients and other accounts meet them in S3. */
 class PublicBucketsTest {
+    private static final String ACCEPTED = "/api/drive/account/accepted-buckets";
     private static final String POLICY = "/api/admin/policy";
 
     @Shared
@@ -189,6 +191,51 @@ class PublicBucketsTest {
         assertRefused("AccessDenied", () -> read(other.client(), "secret"));
         anonymous.get("public/a").is(403);
         assertThat(isPublic()).isFalse();
+    }
+
+    @Test
+    void a_signed_write_to_another_space_must_name_the_owner() {
+        allow("neighbour", "s3:*", " /*");
+        S3Client sender = other.client();
+
+        assertRefused("NoSuchBucket", () -> put(sender, "payroll", "mine"),
+                () -> sender.createMultipartUpload(start -> start.bucket(bucket).key("payroll")),
+                () -> sender.copyObject(copy -> copy.sourceBucket(bucket).sourceKey("secret")
+                        .destinationBucket(bucket).destinationKey("copy")),
+                () -> sender.deleteObject(delete -> delete.bucket(bucket).key("secret")),
+                () -> sender.deleteObjects(delete -> delete.bucket(bucket)
+                        .delete(all -> all.objects(ObjectIdentifier.builder().key("secret").build()))));
+        sender.putObject(put -> put.bucket(bucket).key("meant").expectedBucketOwner("publisher"),
+                RequestBody.fromString("yours"));
+
+        assertThat(read(owner, "meant")).isEqualTo("yours");
+    }
+
+    @Test
+    void an_accepted_bucket_takes_the_writes_that_it_allows_until_it_is_removed() {
+        allow("neighbour", "s3:PutObject", "/public/*");
+        assertThatThrownBy(() -> put(other.client(), "public/a", "new")).hasMessageContaining("Apps and keys");
+        other.person().json("POST", ACCEPTED, "Owner", "neighbour", "Name", bucket).is(404);
+
+        other.person().json("POST", ACCEPTED, "Owner", "publisher", "Name", bucket).is(204);
+        put(other.client(), "public/a", "new");
+
+        assertThat(read(owner, "public/a")).isEqualTo("new");
+        assertThat(other.person().read(ACCEPTED)).contains(bucket);
+        assertRefused("AccessDenied", () -> put(other.client(), "secret", "new"));
+        other.person().delete(ACCEPTED + "/" + bucket).is(204);
+        assertRefused("NoSuchBucket", () -> put(other.client(), "public/a", "newer"));
+    }
+
+    @Test
+    void an_acceptance_does_not_pass_to_the_next_bucket_of_that_name() {
+        allow("neighbour", "s3:PutObject", "/*");
+        other.person().json("POST", ACCEPTED, "Owner", "publisher", "Name", bucket).is(204);
+
+        s3.person().ok("POST", "/api/drive/files/publisher/" + bucket + "/?move=/was-accepted/");
+        owner.createBucket(create -> create.bucket(bucket).acl("public-read-write"));
+
+        assertRefused("NoSuchBucket", () -> put(other.client(), "payroll", "mine"));
     }
 
     @Test

@@ -136,6 +136,8 @@ class RightsTableTest {
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET shares/rules, PATCH shares/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications
+            session | GET account/accepted-buckets, POST account/accepted-buckets
+            session | DELETE account/accepted-buckets/{name}
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
             account | GET favourites, GET favourites/ids, PUT favourites/{id}, DELETE favourites/{id}
             account | GET recent, GET encryption, GET encryption/spaces/{name}/members
