@@ -28,8 +28,8 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
 
     /**
      * Writes a new file with the folders that are missing, or a new version of one that exists. If the name belongs to
-     * a file that the caller may not see, writes a new file with a number in its name. A file that the caller has
-     * {@linkplain Renames just renamed} gets its name back. Throws FORBIDDEN, FILE_LOCKED, and what {@code condition}
+     * a file that the caller may not see, writes a new file with a number in its name. A file that the caller is
+     * {@linkplain Renames saving} gets its name back. Throws FORBIDDEN, FILE_LOCKED, and what {@code condition}
      * throws.
      */
     public WrittenVersion to(LockedPath target, Precondition condition) throws SQLException {
@@ -48,8 +48,14 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
         }
         file.require(Right.ADD);
         condition.require(Optional.empty());
-        Optional<WrittenVersion> saved = target.wasRenamed() ? save(target) : Optional.empty();
-        return saved.isPresent() ? saved.get() : create(target);
+        if (!target.wasRenamed()) {
+            return create(target);
+        }
+        Found folder = PathLookup.find(change.connection(), target.path().parent(), change.caller());
+        Optional<Renames.Holder> document = !folder.exists() ? Optional.empty()
+                : Renames.lockHolder(change.connection(), change.caller(), change.now(), folder, target.path().key(),
+                        Optional.empty()).filter(Renames.Holder::isSave);
+        return document.isPresent() ? save(target, folder, document.get()) : create(target);
     }
 
     /** Writes a new file at a path that is free, with the folders that are missing. Checks no rights. */
@@ -62,27 +68,19 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
     }
 
     /**
-     * Gives a file that the caller has just renamed its name back, and a new version; empty if there is none. A new
-     * file with the old bytes takes the backup's name, and the WebDAV properties, which follow a move (RFC 4918
-     * §9.9.1).
+     * Gives the document of a save its name back, and a new version. A new file with the old bytes takes the backup's
+     * name, and the WebDAV properties, which follow a move (RFC 4918 §9.9.1).
      */
-    private Optional<WrittenVersion> save(LockedPath target) throws SQLException {
+    WrittenVersion save(LockedPath target, Found folder, Renames.Holder holder) throws SQLException {
         Connection connection = change.connection();
         String key = target.path().key();
-        Found folder = PathLookup.find(connection, target.path().parent(), change.caller());
-        Optional<Renames.Holder> renamed = !folder.exists() ? Optional.empty()
-                : Renames.lockHolder(connection, change.caller(), change.now(), folder, key)
-                        .filter(Renames.Holder::isRenamed);
-        if (renamed.isEmpty()) {
-            return Optional.empty();
-        }
         change.requireUnlocked(target, folder.path());
-        long file = renamed.get().row().entry();
-        FileVersion old = change.current(folder.space(), renamed.get().row(), key).orElseThrow();
+        long file = holder.row().entry();
+        FileVersion old = change.current(folder.space(), holder.row(), key).orElseThrow();
         change.move(file, folder, key);
         EntryPath document = EntryPath.of(folder, key, file);
-        if (renamed.get().backupKey().isPresent()) {
-            String backupKey = renamed.get().backupKey().get();
+        if (holder.backupKey().isPresent()) {
+            String backupKey = holder.backupKey().get();
             EntryPath backup = new FileWrite(change, VersionDraft.of(old))
                     .create(change.lock(folder.path().child(backupKey))).file();
             EntryRows.moveProperties(connection, folder.space(), file, backup.entry().orElseThrow());
@@ -92,7 +90,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
             change.rows().addRewrittenRows(Renames.takeBack(connection, folder.space(), file));
             change.addUsed(Quota.usedBy(connection, folder.space(), file));
         }
-        return Optional.of(new WrittenVersion(replace(target, file, old), true, document));
+        return new WrittenVersion(replace(target, file, old), true, document);
     }
 
     /**

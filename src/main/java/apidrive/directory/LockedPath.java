@@ -30,7 +30,7 @@ import apidrive.directory.right.Rights;
  *                         has not been moved there; never for the editors of a group
  * @param hasOlderVersions whether the file has more than its current version
  * @param hasAcl           whether the current version has an S3 ACL
- * @param wasRenamed       whether a file has just been renamed from this name, so that a write may be a save
+ * @param wasRenamed       whether a file of this name has just got a temporary one, so that a write may be a save
  */
 public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption, boolean hasQuota,
         boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed) {
@@ -46,7 +46,7 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                    (SELECT true FROM directory.object_acl WHERE space = found.space AND bucket = entries[2]
                        AND entry = last AND version = file_version) AS has_acl,
                    (SELECT true FROM directory.place WHERE parent = last AND space = found.space
-                       AND key = missing_keys[1] AND renamed_by IS NOT NULL AND until > ? LIMIT 1) AS was_renamed
+                       AND key = missing_keys[1] AND is_backup AND until > ? LIMIT 1) AS was_renamed
               FROM %s
              CROSS JOIN LATERAL (SELECT entries[cardinality(entries)]) AS deepest (last)
               LEFT JOIN LATERAL (SELECT key_id, quota IS NOT NULL AS has_quota, s3_history,

@@ -33,8 +33,9 @@ public final class MoveOrCopy {
             throw MALFORMED.because("a folder cannot be moved into itself");
         }
         Optional<Renames.Holder> holder = Renames
-                .lockHolder(change.connection(), change.caller(), change.now(), folder, newPath.key())
-                .filter(found -> !found.isRenamed() || canBecomeVersion(source, found));
+                .lockHolder(change.connection(), change.caller(), change.now(), folder, newPath.key(),
+                        Optional.of(from.key()))
+                .filter(found -> !found.isSave() || canBecomeVersion(source, found));
         if (holder.isEmpty()) {
             if (source.folder() != folder.last()) {
                 folder.require(Right.ADD);
@@ -49,11 +50,11 @@ public final class MoveOrCopy {
         } else if (holder.get().row().entry() == source.entry()) {
             return newPath;
         } else {
-            requireOverwrite(newPath, isOverwrite || holder.get().isRenamed());
+            requireOverwrite(newPath, isOverwrite || holder.get().isSave());
             moveOntoFile(change, source, folder, newPath.key(), holder.get());
         }
         if (source.folder() == folder.last() && !from.isFolder() && !from.isPublic()) {
-            Renames.record(change.connection(), change.caller(), change.now(), source.space(), source.entry());
+            Renames.record(change.connection(), change.caller(), change.now(), source, newPath.key());
         }
         long moved = holder.map(found -> found.row().entry()).orElse(source.entry());
         EntryPath arrived = EntryPath.of(folder, newPath.key(), moved);
@@ -73,10 +74,13 @@ public final class MoveOrCopy {
         source.require(Right.READ, Right.DELETE);
         FileVersion moved = source.current().orElseThrow();
         FileVersion old = change.current(folder.space(), holder.row(), key).orElseThrow();
-        new FileWrite(change, VersionDraft.of(moved).orMediaTypeOf(old))
-                .to(change.lock(folder.path().child(key)), Precondition.NONE);
-        if (holder.isRenamed()) {
+        FileWrite write = new FileWrite(change, VersionDraft.of(moved).orMediaTypeOf(old));
+        LockedPath target = change.lock(folder.path().child(key));
+        if (holder.isSave()) {
+            write.save(target, folder, holder);
             EntryRows.moveProperties(change.connection(), source.space(), source.entry(), holder.row().entry());
+        } else {
+            write.to(target, Precondition.NONE);
         }
         if (source.path().isPublic() && moved.number() == 1) {
             change.delete(source.locked());

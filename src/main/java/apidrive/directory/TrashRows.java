@@ -14,17 +14,19 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.history.Places;
 import apidrive.directory.history.TrashGroups;
+import apidrive.directory.move.Renames;
 import apidrive.directory.right.Caller;
 
 /** Moves files and folders to the trash. The calling method owns the transaction. */
 final class TrashRows {
     private static final String INSERT = """
             INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner, is_moved, deleted_by,
-                                         group_id)
+                                         group_id, deleted_with)
             SELECT space, entry, path, now, COALESCE(ends_at, now + make_interval(days => history_days)), owner,
-                   is_moved, deleted_by, group_id
-              FROM unnest(?::bigint[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[], ?::text[], ?::uuid[])
-                   AS item (entry, path, ends_at, owner, is_moved, deleted_by, group_id),
+                   is_moved, deleted_by, group_id, deleted_with
+              FROM unnest(?::bigint[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[], ?::text[], ?::uuid[],
+                          ?::uuid[])
+                   AS item (entry, path, ends_at, owner, is_moved, deleted_by, group_id, deleted_with),
                    (SELECT ?::timestamptz) AS given (now), directory.space
              WHERE space = ?""";
     private static final String MOVE = """
@@ -46,6 +48,11 @@ final class TrashRows {
         private String client() {
             return TrashGroups.client(caller, isMoved);
         }
+
+        /** Only an ordinary deletion can be a part of a {@linkplain Renames save}. */
+        private UUID deletedWith() {
+            return isMoved || endsAt.isPresent() ? null : Renames.credential(caller);
+        }
     }
 
     private TrashRows() {
@@ -65,7 +72,8 @@ final class TrashRows {
                 Sql.array(connection, "text", items, item -> item.caller().ownerId(item.path())),
                 Sql.array(connection, "boolean", items, NewItem::isMoved),
                 Sql.array(connection, "text", items, NewItem::client),
-                Sql.array(connection, "uuid", items, item -> groups.get(item.client())), now, space);
+                Sql.array(connection, "uuid", items, item -> groups.get(item.client())),
+                Sql.array(connection, "uuid", items, NewItem::deletedWith), now, space);
         // Second, because only the item's end tells the trigger that a locked file goes behind a delete marker.
         Sql.run(connection, MOVE, space, entries, now, now, space, entries);
     }

@@ -215,9 +215,9 @@ class DavTest {
         String id = browser.get(FILES + file + "?info").one("Id");
 
         ada.write(folder + "new", "second");
-        assertThat(transfer(ada, "MOVE", file, folder + "old")).isEqualTo(201);
+        assertThat(transfer(ada, "MOVE", file, folder + "old.tmp")).isEqualTo(201);
         assertThat(transfer(ada, "MOVE", folder + "new", file)).isEqualTo(201);
-        assertThat(ada.status("DELETE", folder + "old")).isEqualTo(204);
+        assertThat(ada.status("DELETE", folder + "old.tmp")).isEqualTo(204);
         assertThat(bob.read(file)).isEqualTo("second");
         assertThat(property(ada, file, "getcontenttype")).containsExactly("text/plain");
         for (String text : List.of("third", "fourth")) {
@@ -230,6 +230,30 @@ class DavTest {
         assertThat(bob.status("GET", file + "~")).isEqualTo(404);
         assertThat(browser.read(FILES + "ada/?version=1&id=" + id)).isEqualTo("first");
         assertThat(list(ada, folder)).containsExactly("a.txt", "a.txt%7E");
+    }
+
+    @Test
+    void saving_by_deleting_and_renaming_keeps_the_link_and_the_versions() {
+        String link = browser.json("POST", "/api/drive/shares", "Space", "ada", "Path", name + "a.txt").one("Url");
+
+        ada.write(file + ".tmp", "second");
+        ada.delete(file).is(204);
+        assertThat(transfer(ada, "MOVE", file + ".tmp", file)).isEqualTo(201);
+
+        assertThat(browser.signedOut().read(link.substring(link.indexOf("/s/")))).isEqualTo("second");
+        assertThat(browser.read(FILES + file + "?version=1")).isEqualTo("first");
+        assertThat(list(ada, folder)).containsExactly("a.txt");
+    }
+
+    @Test
+    void a_browser_makes_a_new_file_despite_a_temporary_name() {
+        share(browser, file, "With", "bob", "Rights", List.of("read"));
+
+        browser.post(FILES + file + "?move=" + name + "a.txt.bak").is(200);
+        browser.write(FILES + file, "private");
+
+        assertThat(bob.read(file + ".bak")).isEqualTo("first");
+        bob.get(file).is(404);
     }
 
     @Test
