@@ -214,6 +214,7 @@ public final class Directory {
             ChangeTarget target = change.target(path);
             condition.require(target.current());
             target.require(Right.DELETE);
+            StrangerRule.requireDeletable(change, target.locked());
             boolean isEmpty =
                     path.isFolder() && EntryRows.isEmpty(change.connection(), target.space(), target.entry());
             if (path.isFolder() && !isEmpty) {

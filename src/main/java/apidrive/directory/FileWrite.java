@@ -101,7 +101,8 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
         int space = target.found().space();
         boolean isRetiring = target.state().makesHistory();
         boolean isRewrite = isRetiring && draft.repeats(old);
-        FileVersion version = draft.withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
+        FileVersion version = StrangerRule.nextVersion(change, target, draft)
+                .withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
                 .version(old.number() + (isRewrite ? 0 : 1), change.now());
         VersionRows.NewVersion row = row(target.path(), file, version);
         if (isRewrite) {

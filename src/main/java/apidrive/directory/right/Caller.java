@@ -110,6 +110,11 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return withSubject(Subjects.GUEST);
     }
 
+    /** Whether the caller is {@linkplain #ofProtocol a client of SOS or dtfc}. */
+    public boolean isOfProtocol() {
+        return otherSubjects.contains(Subjects.PROTOCOL);
+    }
+
     public boolean isGuest() {
         return otherSubjects.contains(Subjects.GUEST);
     }

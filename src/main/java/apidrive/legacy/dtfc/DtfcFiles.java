@@ -90,22 +90,22 @@ public final class DtfcFiles {
             requireStorable(sha512);
             return drive.commit(path(sha512), draft, Precondition.NONE);
         }), upload);
-        DtfcFile content = content(written.version());
+        FileVersion version = written.version();
+        DtfcFile content = new DtfcFile(upload.metadata().get(FILE_NAME), version.object(), version.storedAt());
         tombstones.recordStore(content.sha512(), content.fileName(), drive.caller().owner());
         return content;
     }
 
     /**
      * Hides the bytes from all clients of dtfc, and returns their description. Other files with the same bytes stay.
-     * {@code condition} can prevent this by throwing.
+     * {@code condition} can prevent this by throwing. Throws FORBIDDEN for a stranger if an account has stored them.
      */
     Optional<DtfcFile> delete(String sha512, Caller caller, Consumer<DtfcFile> condition) {
         Optional<DtfcFile> content = find(sha512, caller);
         content.ifPresent(found -> {
             condition.accept(found);
-            boolean isFile = drives.withoutUploads(caller).find(path(sha512)).isPresent();
+            boolean isFile = deleteFile(sha512, caller, Precondition.NONE);
             tombstones.recordDelete(sha512, caller.owner(), isFile);
-            deleteFile(sha512, caller, Precondition.NONE);
         });
         return content;
     }

@@ -25,9 +25,11 @@ public final class Tombstones {
             "SELECT encode(sha512, 'hex') FROM directory.dtfc_tombstone WHERE sha512 = ANY (?)";
     private static final String REMOVE =
             "DELETE FROM directory.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
+    /** A stranger does not take over a name that a signed-in client has used. */
     private static final String SET_NAME = """
             INSERT INTO directory.dtfc_name (name, sha512, owner) VALUES (?, ?, ?)
-            ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512, owner = excluded.owner""";
+            ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512, owner = excluded.owner
+             WHERE dtfc_name.owner LIKE 'address %' OR excluded.owner NOT LIKE 'address %'""";
     private static final String DELETE_NAMES = "DELETE FROM directory.dtfc_name WHERE sha512 = ?";
     private static final String FIND_NAME = "SELECT sha512 FROM directory.dtfc_name WHERE name = ?";
 

@@ -66,7 +66,6 @@ public final class UploadHandler {
                 Optional.of(ObjectResponder.tag(file.object())), Optional.of(file.storedAt())));
     }
 
-    /** The protocol has no accounts: all clients may write and delete everything. */
     Caller caller(HttpServletRequest request) {
         return Caller.ofProtocol(DtfcFiles.SPACE, authenticator.client(request), authenticator.owner(request));
     }
