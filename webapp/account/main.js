@@ -3,7 +3,7 @@
 import { el } from '../shared/dom.js';
 import { DriveUnavailable } from '../shared/http.js';
 import { faceTile, icon } from '../shared/icons.js';
-import { router, errorCard, reviewNotice } from '../shared/parts.js';
+import { router, errorCard } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
 import { finishSignOn, isBackFromProvider } from '../shared/sign-on.js';
 import { consentForm } from './consent.js';
@@ -53,7 +53,7 @@ const show = router(async () => {
     return forgottenPasswordForm();
   }
   if (!isSignedIn) {
-    return wanted === 'register' && session.Registration ? registrationForm(startOver)
+    return wanted === 'register' && session.Registration ? registrationForm(() => startOver())
       : signInForm(session, show, ['connect', 'program'].includes(wanted));
   }
   if (wanted === 'connect' || wanted === 'program') {
@@ -66,8 +66,7 @@ const show = router(async () => {
     return proceed();
   }
   showSide(session, wanted);
-  const view = await VIEWS.get(wanted).build({ session, reload: show, place: rest[0] });
-  return [wanted !== 'review' && reviewNotice(session), view].flat();
+  return VIEWS.get(wanted).build({ session, reload: show, place: rest[0] });
 });
 
 function showSide(session, current) {
@@ -81,7 +80,6 @@ function showSide(session, current) {
   byId('who').replaceChildren(faceTile(name),
     el('div', {}, el('b', {}, name), name !== session.Account && el('small', {}, session.Account)));
   byId('administration').hidden = !session.IsAdministrator;
-  byId('tabs').querySelector('[href="#review"]').hidden = session.ToReview === 0 && current !== 'review';
   for (const link of byId('tabs').children) {
     link.ariaCurrent = link.hash === `#${current}` ? 'page' : null;
   }
@@ -89,9 +87,9 @@ function showSide(session, current) {
   byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' });
 }
 
-/** Goes on to the review or the files, and removes a used token from the address and the history. */
-function startOver(session) {
-  history.replaceState(null, '', location.pathname + (session.ToReview > 0 ? '#review' : ''));
+/** Goes on to `fragment` or the files, and removes a used token from the address and the history. */
+function startOver(fragment = '') {
+  history.replaceState(null, '', location.pathname + fragment);
   return show();
 }
 

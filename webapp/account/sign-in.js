@@ -9,6 +9,7 @@ import { pageCard } from '../shared/parts.js';
 import { signIn, startSession } from '../shared/session.js';
 import { loadSignOn, signOnForm } from '../shared/sign-on.js';
 import { rememberPlace, returnAddress } from './provider-trip.js';
+import { NEW_PASSWORD } from './views/new-password.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 
@@ -99,7 +100,7 @@ export function registrationForm(done) {
     el('p', { class: 'note' }, 'Have an account already? ', el('a', { href: '#' }, 'Sign in'), '.'));
 }
 
-/** The form of an invitation, or of a link that resets a password. */
+/** The form of an invitation, or of a link that resets a password. `done` gets the fragment of the next view. */
 export async function passwordLinkForm(token, done) {
   let link;
   try {
@@ -112,15 +113,13 @@ export async function passwordLinkForm(token, done) {
       el('a', { class: 'button', href: '#' }, 'Sign in'));
   }
   const [title, text] = link.IsInvitation ? ['Welcome to API Drive', 'Choose a password, and your account is ready.']
-    : ['Choose a new password',
-      'This signs you out everywhere else, and ends your app passwords, tokens and access keys. '
-      + 'Your links, shares and storage are suspended until you have reviewed them.'];
+    : ['Choose a new password', 'This signs you out in other browsers. Your devices, keys and links keep working.'];
   return pageCard(title, text, form([
     field('Name for signing in', { readonly: true, value: link.Name, autocomplete: 'username' }),
     newPasswordField('Password'),
     link.NeedsCode && codeField('Or one of your recovery codes. If you have neither, ask your administrator.'),
-    link.RemovesSecondFactor && el('p', {}, 'Your second factor is removed. You can then set it up again.'),
   ], [submit('Save and sign in')],
     ({ password, code }) => startSession('password-link', { Token: token, Password: password, Code: code })
-    .catch(withMessages({ 401: `This link has ended. ${ASK_AGAIN}` })).then(done)));
+    .catch(withMessages({ 401: `This link has ended. ${ASK_AGAIN}` }))
+    .then(() => done(link.IsInvitation ? '' : NEW_PASSWORD))));
 }

@@ -5,7 +5,7 @@ import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
 import { DriveUnavailable, RETRY_PAUSE } from '../shared/http.js';
-import { UNAVAILABLE, errorCard, reviewNotice } from '../shared/parts.js';
+import { UNAVAILABLE, errorCard } from '../shared/parts.js';
 import { loadSession } from '../shared/session.js';
 import { undoLast } from '../shared/toast.js';
 import { account, isSame, loadAccount, may } from './account.js';
@@ -187,7 +187,6 @@ function start(session) {
   account.isDrivePrivate = session.PublicAccess === 'none';
   history.scrollRestoration = 'manual';
   setUpFrame(session);
-  main.prepend(reviewNotice(session) || '');
   addEventListener('hashchange', navigate);
   addEventListener('keydown', handleKey);
   addEventListener('online', load);

@@ -3,7 +3,7 @@
 import { el } from '../shared/dom.js';
 import { count } from '../shared/format.js';
 import { isBucket, nameOf, subjectOf } from '../shared/shares.js';
-import { PUBLIC, account, contains, isOwn, isReceived } from './account.js';
+import { PUBLIC, account, contains, isReceived, mayShare } from './account.js';
 
 const MOST_NAMED = 5; // shares, so that the buttons of the dialog stay in view
 
@@ -22,16 +22,21 @@ export function moveWarning(items, folder) {
     return closing;
   }
   const isByCopy = [folder, ...leaving].some(({ Space }) => Space === PUBLIC);
-  const ending = account.shares.filter((share) => leaving.some((item) => contains(item, share)) && isValid(share)
-    && !isBucket(share) && (!isOwn(folder) || share.State === 'suspended'));
+  const moving = account.shares.filter((share) => leaving.some((item) => contains(item, share)) && isValid(share)
+    && !isBucket(share));
+  const ownName = account.spaces.find(({ Name }) => Name === account.name).DisplayName;
+  const isCertain = (share) => isByCopy || share.CreatedBy === ownName; // the rights of others are unknown here
+  const keepsOwn = !isByCopy && (mayShare(folder) || account.isAdministrator);
   return [
     ...closing,
     isByCopy ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
       : el('p', { class: 'soft' }, 'Earlier versions move here too.'),
-    !isByCopy && leaving.some(isReceived) && warning(isReceived(folder) ? 'Any links and shares of the owner end.'
-      : 'Any links and shares of the owner are suspended until you review them.'),
-    ...ending.length > 0 ? [warning('These links and shares end:'), el('ul', { class: 'ending-shares' },
-      ending.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
-      ending.length > MOST_NAMED && el('li', {}, `and ${count(ending.length - MOST_NAMED)} more`))] : [],
+    !isByCopy && leaving.some(isReceived) && warning('Any links and shares end, unless their owner may share here.'),
+    ...shareList('These links and shares end:', keepsOwn ? [] : moving.filter(isCertain)),
+    ...shareList('These end unless their owner may share here:', moving.filter((share) => !isCertain(share))),
   ];
 }
+
+const shareList = (text, shares) => (shares.length === 0 ? [] : [warning(text), el('ul', { class: 'ending-shares' },
+  shares.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
+  shares.length > MOST_NAMED && el('li', {}, `and ${count(shares.length - MOST_NAMED)} more`))]);

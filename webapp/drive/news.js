@@ -1,4 +1,4 @@
-// The button in the top bar that counts new shares and the files that have arrived through links, and its dialog.
+// The button in the top bar that counts new shares, collected files and stopped links, and its dialog.
 
 import { el } from '../shared/dom.js';
 import { date, plural } from '../shared/format.js';
@@ -7,6 +7,7 @@ import { drive, send } from '../shared/http.js';
 import { icon } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
 import { isFolder, nameOf, tileOf } from '../shared/shares.js';
+import { isOwn } from './account.js';
 import { folderHash } from './address.js';
 
 const INTERVAL = 60_000; // ms between two requests of a page that is in view
@@ -24,7 +25,7 @@ async function load() {
   const found = !document.hidden && await send('GET', drive('account/news')).catch(() => null);
   if (found) {
     news = found;
-    const count = news.Shares.length + news.Arrivals.length;
+    const count = news.Shares.length + news.Arrivals.length + news.StoppedLinks.length;
     bell.replaceChildren(icon('bell'), el('span', {}, count));
     bell.ariaLabel = `News: ${count}`;
     bell.hidden = count === 0;
@@ -32,12 +33,14 @@ async function load() {
 }
 
 async function openNews() {
-  const { Shares, Arrivals, Until } = news;
+  const { Shares, Arrivals, StoppedLinks, Until } = news;
   const dialog = openDialog('News');
   const items = [
     ...Shares.map((share) => ({ ...share, At: share.CreatedAt, about: `${share.CreatedBy} shared this with you`,
       href: isFolder(share) ? folderHash(share) : '#received' })),
     ...Arrivals.map((arrival) => ({ ...arrival, about: aboutArrival(arrival), href: folderHash(arrival) })),
+    ...StoppedLinks.map((stopped) => ({ ...stopped, Path: '', href: isOwn(stopped) ? '#shared' : '../admin/#shares',
+      about: `${plural(stopped.Links, 'link')} of ${stopped.Owner} stopped working, until you take over` })),
   ].sort((one, other) => new Date(other.At) - new Date(one.At));
   dialog.show(el('ul', { class: 'rows shares', click: ({ target }) => target.closest('a') && dialog.close() },
     items.map((item) => row({ tile: tileOf(item), name: nameOf(item), href: item.href,

@@ -3,6 +3,7 @@
 
 import { el } from '../shared/dom.js';
 import { button, form, iconButton, linkField, openDialog, submit } from '../shared/forms.js';
+import { takeOverButton } from '../shared/hand-over.js';
 import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
@@ -102,6 +103,7 @@ async function showExisting(box, target, rules) {
     { tile: shareTile(share), name: [fullName(share), ' ', badgeOf(share)], about: termsOf(share) },
     share.Url && isActive(share) && iconButton('qr', 'QR code', name, () => openDialog(`Link to “${name}”`)
       .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
+    share.MayTakeOver && takeOverButton([share], name, reload),
     share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
     ...actionsOf(share, reload));
   try {

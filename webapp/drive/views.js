@@ -5,6 +5,7 @@
 
 import { isActive, isBucket, isFolder, subjectOf } from '../shared/shares.js';
 import { plural } from '../shared/format.js';
+import { takeOverButton } from '../shared/hand-over.js';
 import { HttpError, drive, send } from '../shared/http.js';
 import { HISTORY_CUT } from '../shared/usage.js';
 import {
@@ -146,7 +147,10 @@ async function received(accountLoaded) {
 
 async function shared(accountLoaded) {
   await accountLoaded;
+  const stopped = account.shares.filter(({ MayTakeOver }) => MayTakeOver);
   return { title: 'Shared by me', items: await sharedItems(account.shares), column: SHARED_WITH,
+    about: stopped.length > 0 && [`${plural(stopped.length, 'link')} stopped working. `,
+      takeOverButton(stopped, 'stopped links', () => location.reload())],
     empty: ['link', 'You have not shared anything yet', 'Choose “Share” in the menu of a file or folder.'] };
 }
 

@@ -4,7 +4,7 @@ import { el } from './dom.js';
 import { button } from './forms.js';
 import { DriveUnavailable, RETRY_PAUSE, send } from './http.js';
 import { icon } from './icons.js';
-import { plural, sentence } from './format.js';
+import { sentence } from './format.js';
 
 /** The top of a view. `title` is a text, or an element with the h1. */
 export function head(title, about, ...actions) {
@@ -23,14 +23,6 @@ export function row({ tile, name, href, about }, ...actions) {
 /** A placeholder for an empty list. */
 export function empty(picture, title, text) {
   return el('div', { class: 'card empty' }, icon(picture), el('h2', {}, title), el('p', {}, text));
-}
-
-/** A notice that leads to the review; false if nothing waits for one. Its styles are in review.css. */
-export function reviewNotice({ ToReview }) {
-  return ToReview > 0 && el('p', { class: 'notice to-review' },
-    el('span', {}, el('b', {}, `${plural(ToReview, 'thing')} ${ToReview === 1 ? 'needs' : 'need'} your review. `),
-      'Suspended links, shares and storage do not work until you keep them.'),
-    el('a', { class: 'button', href: new URL('../account/#review', import.meta.url).href }, 'Review now'));
 }
 
 /** A narrow card that is the only content of the page. */

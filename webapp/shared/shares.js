@@ -6,17 +6,17 @@ import { confirmAction, button, iconButton } from './forms.js';
 import { drive, encodePath, send } from './http.js';
 import { fileTile, folderTile } from './icons.js';
 import { exactTime, plural, until } from './format.js';
+import { allEntries } from './paging.js';
 
 const VERBS = { see: 'see', read: 'download', add: 'add', change: 'change', delete: 'delete' };
 const AUDIENCES = new Map([['everybody', 'Anyone'], ['all accounts', 'All accounts'], [null, 'S3 clients']]);
 /** The badge and the explanation of each state in which a share gives no access. */
 const PROBLEMS = {
-  suspended: ['Suspended', () => 'suspended until it is reviewed'],
+  stopped: ['Stopped', ({ CreatedBy }) => `${CreatedBy} may no longer share this`],
   ended: ['Ended', ({ EndsAt }) => `ended on ${exactTime(EndsAt)}`],
   'used-up': ['Ended', ({ MaxDownloads }) => `has reached its limit of ${plural(MaxDownloads, 'download')}`],
   'in-trash': ['Not working', () => 'in the trash'],
-  disabled: ['Not working', ({ Kind, With, CreatedBy }) =>
-    `the account of ${Kind === 'link' ? CreatedBy : With} is disabled`],
+  disabled: ['Not working', ({ With }) => `the account of ${With} is disabled`],
 };
 const list = new Intl.ListFormat('en-GB');
 
@@ -61,6 +61,9 @@ export function termsOf(share) {
   ].filter(Boolean).join(' · ');
 }
 
+/** Says what a share gives while it works, for example "Anyone with the link can see and download". */
+export const grantOf = (share) => `${subjectOf(share)} ${termsOf({ ...share, State: 'active' })}`;
+
 /** The buttons of a share's row. */
 export function actionsOf(share, onDeleted) {
   const name = nameOf(share);
@@ -78,11 +81,6 @@ export function actionsOf(share, onDeleted) {
 
 /** The shares of all pages of a route, the newest first. */
 export async function allShares(route) {
-  let page = await send('GET', drive(route));
-  const shares = page.Entries;
-  while (page.Next !== null) {
-    page = await send('GET', drive(`${route}?after=${encodeURIComponent(page.Next)}`));
-    shares.push(...page.Entries);
-  }
+  const shares = await allEntries(route);
   return shares.sort((one, other) => new Date(other.CreatedAt) - new Date(one.CreatedAt));
 }

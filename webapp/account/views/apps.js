@@ -7,7 +7,7 @@ import {
 import { send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
-import { date, plural, sentence, until } from '../../shared/format.js';
+import { date, sentence, until } from '../../shared/format.js';
 import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
@@ -41,31 +41,19 @@ export const apps = {
         kind.address && copyField(...kind.address),
         el('ul', { class: 'rows' },
           all.filter((one) => one.Kind === kind.id && !one.IsDevice)
-            .map((one) => (one.IsEnded ? endedRow(one, reload)
-              : credentialRow(one, reload, describeLimit(one, account))))))),
+            .map((one) => credentialRow(one, reload, describeLimit(one, account)))))),
       await acceptedBuckets(reload)];
   },
 };
 
-function credentialRow({ Id, Kind, Name, SetUp, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
+function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
   const use = [Kind === 'access-key' && `Key ID ${Id}`, `Created ${date(CreatedAt)}`,
     UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)].filter(Boolean).join(' · ');
   const about = [limit && el('span', { class: 'limit' }, limit), IsFolderMissing
     && el('span', { class: 'limit error' }, 'Does not work: its folder was renamed, moved or deleted.'), use];
-  const remove = () => confirmDeletion({ Id, Name, SetUp }, reload);
+  const remove = () => confirmRevocation({ Id, Name }, 'Delete',
+    'Programs that use it can no longer open your files. You cannot undo this.', reload);
   return row({ tile: iconTile('key'), name: Name, about }, iconButton('delete', 'Delete', Name, remove));
-}
-
-function endedRow(ended, reload) {
-  const about = `Signed out or expired. What it has set up still works (${plural(ended.SetUp, 'item')}).`;
-  return row({ tile: iconTile('key'), name: ended.Name, about },
-    iconButton('delete', 'Delete', ended.Name, () => confirmDeletion(ended, reload)));
-}
-
-function confirmDeletion(credential, reload) {
-  confirmRevocation(credential, 'Delete', credential.IsEnded
-    ? 'It no longer works. Its links and shares keep working, unless you suspend them now.'
-    : 'Programs that use it can no longer open your files. You cannot undo this.', reload);
 }
 
 async function create(kind, account, reload) {

@@ -2,7 +2,8 @@
 
 import { el } from '../../shared/dom.js';
 import { bytes, sentence } from '../../shared/format.js';
-import { VERBATIM, button, confirmAction, field, form, openDialog, option, submit } from '../../shared/forms.js';
+import { VERBATIM, button, field, form, openDialog, option, submit } from '../../shared/forms.js';
+import { confirmHandOver, linksOf } from '../../shared/hand-over.js';
 import { drive, send, withMessages } from '../../shared/http.js';
 import { faceTile, iconTile } from '../../shared/icons.js';
 import { empty, head, row } from '../../shared/parts.js';
@@ -35,10 +36,10 @@ export const groups = {
 async function showGroup(group, session, reload) {
   const members = await send('GET', membersUrl(group));
   const isManaged = group.Role === 'manager' || session.IsAdministrator;
-  const hasManager = members.some(({ Role, IsDisabled }) => Role === 'manager' && !IsDisabled);
+  const managers = members.filter(({ Role, IsDisabled }) => Role === 'manager' && !IsDisabled);
   const [title] = ROLES[group.Role];
   return [
-    head(group.DisplayName, `Your role: ${title}.${hasManager ? '' : ' Administrators run this group.'}`,
+    head(group.DisplayName, `Your role: ${title}.${managers.length > 0 ? '' : ' Administrators run this group.'}`,
       link(`../drive/#files/${group.Name}/`, 'Open files'),
       isManaged && button('Add a member', () => addMember(group, members, reload), 'primary')),
     el('ul', { class: 'rows', 'aria-label': 'Members' }, members.map((member) => row({
@@ -46,7 +47,7 @@ async function showGroup(group, session, reload) {
       name: member.DisplayName,
       about: [member.Name === session.Account ? 'You' : member.Name, member.IsDisabled && 'disabled']
         .filter(Boolean).join(' · '),
-    }, ...isManaged ? controls(group, member, session, reload)
+    }, ...isManaged ? controls({ ...group, managers }, member, session, reload)
       : [el('span', { class: 'badge' }, ROLES[member.Role][0])]))),
     isManaged && el('section', { class: 'part' },
       el('div', { class: 'head' }, el('div', {}, el('h2', {}, 'Storage and history'))),
@@ -58,20 +59,34 @@ async function showGroup(group, session, reload) {
 
 function controls(group, { Name, DisplayName, Role }, session, reload) {
   const url = membersUrl(group, Name);
-  const change = ({ target }) => send('PUT', url, { Role: target.value }).then(() => {
-    document.getElementById('spoken').textContent = `${DisplayName}: ${ROLES[target.value][0]}`;
-    return Name === session.Account && reload();
-  }, async (failure) => {
-    const dialog = openDialog('The role is not changed');
-    dialog.show(el('p', {}, sentence(failure.message)), el('div', { class: 'buttons' }, button('OK', dialog.close)));
-    await dialog.closed.then(reload);
-  });
-  const remove = () => confirmAction(`Remove ${DisplayName}?`, `${DisplayName} loses access to the group’s files. `
-    + 'The files stay, and the links that they made keep working: end those that they should no longer use. '
-    + 'If the group follows your company’s directory, have them removed there too, or they come back.',
-  'Remove', () => send('DELETE', url).then(reload));
+  const isSelf = Name === session.Account;
+  const to = isSelf ? group.Name : undefined;
+  // the server refuses to let the last manager go, so their links must not change hands first
+  const mustStay = isSelf && group.managers.length === 1 && !session.IsAdministrator;
+  const linksAtStake = () => (mustStay ? [] : linksOf(Name, group.Name));
+  const setRole = async (role) => {
+    const save = () => send('PUT', url, { Role: role });
+    const links = role === 'viewer' ? await linksAtStake() : [];
+    if (links.length > 0) {
+      return confirmHandOver({ title: `Make ${DisplayName} a viewer?`, label: 'Change role', links, to,
+        text: 'Viewers cannot share, so their links stop.' }, save).then(reload);
+    }
+    await save();
+    document.getElementById('spoken').textContent = `${DisplayName}: ${ROLES[role][0]}`;
+    return isSelf && reload();
+  };
+  const remove = async () => confirmHandOver({ title: `Remove ${DisplayName}?`, label: 'Remove', kind: 'danger',
+    links: await linksAtStake(), to,
+    text: `${DisplayName} loses access to the group’s files. The files stay. If the group follows your company’s `
+      + 'directory, have them removed there too, or they come back.' }, () => send('DELETE', url).then(reload));
+  const explain = ({ message }) => {
+    const dialog = openDialog('Nothing is changed');
+    dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button('OK', dialog.close)));
+    dialog.closed.then(reload);
+  };
+  const change = ({ target }) => setRole(target.value).catch(explain);
   return [roleSelect(Role, { 'aria-label': `Role: ${DisplayName}`, change }),
-    button('Remove', remove, '', DisplayName)];
+    button('Remove', () => remove().catch(explain), '', DisplayName)];
 }
 
 function addMember(group, members, reload) {

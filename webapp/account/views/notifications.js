@@ -18,7 +18,7 @@ export const notifications = {
     return [head('Notifications', 'A bell on the Files page shows new shares, and the files that your links collect.'),
       el('section', { class: 'card stack' }, el('h2', {}, 'E-mail'), el('p', { class: 'soft' }, delivery(choice)),
         form([el('fieldset', {}, el('legend', {}, 'Send me an e-mail when'),
-          checkbox('MailsShares', 'Something is shared with me or my groups'),
+          checkbox('MailsShares', 'Something is shared with me or my groups, or links stop in a group that I manage'),
           checkbox('MailsFiles', 'Files arrive through one of my links'))],
         [submit('Save'), saved], async (values) => {
           await send('PUT', CHOICE, { MailsShares: 'MailsShares' in values, MailsFiles: 'MailsFiles' in values });

@@ -13,7 +13,7 @@ import { folderName, pathOf, suggester, titleOf } from './limit.js';
 const GUIDE = new URL('../../docs/webhooks.html', import.meta.url).href;
 const INTERVAL = 3_000; // ms
 const STATES = { active: ['Active', 'good'], failing: ['Failing', 'bad'], paused: ['Paused', 'warn'],
-  suspended: ['Suspended', 'warn'] };
+  stopped: ['Stopped', 'warn'] };
 const EVENTS = { 'created,removed': 'Written and deleted files', created: 'Written files',
   removed: 'Deleted files', '': 'None yet: S3 will choose' };
 
@@ -72,6 +72,7 @@ function card(webhook, { account, refresh }) {
     `${new URL(Url).host} gets no more events, not even those that are waiting. You cannot undo this.`,
     'Delete webhook', () => send('DELETE', url).then(refresh));
   const facts = { 'Sends to': Url, Events: Filters.map(describeFilter).join('\n') || EVENTS[''],
+    'Why it stopped': State === 'stopped' && 'The person who added it may no longer share these files.',
     'Last delivery': DeliveredAt ? capital(dayAndTime(DeliveredAt)) : 'None yet',
     Waiting: waiting(webhook, titleOf(Space, account)), 'Last error': lastError(webhook),
     'Missed events': MissedAt && `The receiver was told ${when(MissedAt)} to list the files again.`,
@@ -81,7 +82,7 @@ function card(webhook, { account, refresh }) {
     el('dl', {}, Object.entries(facts).filter(([, value]) => value)
       .flatMap(([term, value]) => [el('dt', {}, term), el('dd', {}, value)])),
     el('div', { class: 'buttons' },
-      State === 'suspended' ? el('a', { class: 'button', href: '#review' }, 'Review')
+      State === 'stopped' ? act('Take over', 'PATCH', url, { IsPaused: false })
         : [button('Send a test', () => test(url), '', name),
           act(State === 'paused' ? 'Resume' : 'Pause', 'PATCH', url, { IsPaused: State !== 'paused' })],
       State === 'failing' && act('Retry now', 'POST', `${url}/retry`), button('Delete', remove, 'danger', name)));

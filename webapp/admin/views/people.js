@@ -5,7 +5,7 @@ import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
 import { bytes, date } from '../format.js';
 import { createGroup, edit, titleOf } from './people/dialogs.js';
-import { invite, lockOutDeleted } from './people/invite.js';
+import { invite } from './people/invite.js';
 import { inviteMany } from './people/invite-many.js';
 
 const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no search field
@@ -61,11 +61,7 @@ export const people = {
         type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name',
         input: ({ target }) => draw(target.value.trim().toLowerCase()),
       })),
-      lists,
-      all.length === 0 ? '' : card('', el('details', {}, el('summary', {}, 'If an account is taken over'),
-        el('p', {}, 'Edit the account, reset its password, and lock it. If the intruder has deleted it, its name is '
-          + 'enough.'),
-        el('button', { class: 'quiet', type: 'button', click: () => lockOutDeleted(tools) }, 'Lock out by name'))));
+      lists);
   },
 };
 
@@ -83,10 +79,10 @@ function secondFactor({ HasSecondFactor, HasPassword, Provider }, oidc) {
   return HasSecondFactor ? 'On' : 'Off';
 }
 
-function state({ IsAdministrator, IsDisabled, IsPaused, HasPassword, Provider }) {
+function state({ IsAdministrator, IsDisabled, LockedAt, IsPaused, HasPassword, Provider }) {
   const pill = (kind, text) => el('span', { class: `pill ${kind}` }, text);
   if (IsDisabled) {
-    return pill('warm', 'Disabled');
+    return LockedAt ? pill('bad', 'Locked') : pill('warm', 'Disabled');
   }
   const active = IsPaused ? pill('warm', 'Paused') : pill('', 'Active');
   return [HasPassword || Provider ? active : pill('faint', 'Invited'), ' ',

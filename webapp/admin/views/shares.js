@@ -1,15 +1,18 @@
 // The shares of all people.
 
 import { actionsOf, badgeOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
+import { takeOverButton } from '../../shared/hand-over.js';
 import { encodePath } from '../../shared/http.js';
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { count, date } from '../format.js';
 
+const isStopped = ({ State }) => State === 'stopped';
+
 export const shares = {
   title: 'Shares',
   icon: 'link',
-  async show(view, { attempt, notify }) {
+  async show(view, { attempt, notify, reload }) {
     let all = [];
     let next = null;
     const label = 'Search by file, folder, person or state';
@@ -32,13 +35,18 @@ export const shares = {
       const matches = (share) => [`${share.Space}/${share.Path}`, subjectOf(share), share.CreatedBy,
         badgeOf(share).textContent].join(' ').toLowerCase().includes(text);
       search.hidden = all.length === 0;
-      box.replaceChildren(table('Shares', [
+      const stopped = all.filter(isStopped).filter(matches);
+      box.replaceChildren(stopped.length < 2 ? '' : el('div', { class: 'aside stopped' },
+        el('p', {}, `${count(stopped.length)} links have stopped.`), takeOverButton(stopped, 'stopped links', reload)),
+      table('Shares', [
         { title: 'Name', cell: nameCell },
         { title: 'Shared with', cell: (share) =>
           [subjectOf(share), ' ', badgeOf(share), el('p', { class: 'hint' }, termsOf(share))] },
         { title: 'By', cell: (share) => share.CreatedBy },
         { title: 'Created', kind: 'nowrap', cell: (share) => date(share.CreatedAt) },
-        { title: 'Actions', spoken: true, kind: 'actions', cell: (share) => actionsOf(share, onDeleted(share)) },
+        { title: 'Actions', spoken: true, kind: 'actions', cell: (share) =>
+          [isStopped(share) && takeOverButton([share], nameOf(share), reload),
+            ...actionsOf(share, onDeleted(share))] },
       ], all.filter(matches), all.length > 0 ? 'No share matches.'
         : 'Nothing is shared. When people share a file or folder, it appears here.'),
       next === null ? '' : el('div', { class: 'aside' },

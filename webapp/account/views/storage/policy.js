@@ -16,7 +16,7 @@ const MAX_PARITY = 7;
 
 /** Counts the stores that a policy with this location can use. */
 export const usableStores = (stores, location) => stores
-  .filter(({ Kind, State }) => !['removing', 'suspended'].includes(State) && LOCATIONS[location].includes(Kind))
+  .filter(({ Kind, State }) => State !== 'removing' && LOCATIONS[location].includes(Kind))
   .length;
 
 export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {

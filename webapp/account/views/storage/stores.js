@@ -61,7 +61,7 @@ const row = (picture, name, [kind, state], facts, failure, actions) => el('li', 
 
 function stateOf({ State, Capacity, Used }) {
   if (State !== 'working') {
-    return { failing: ['warn', 'Not working'], suspended: ['warn', 'Suspended'] }[State] ?? ['', 'Being removed'];
+    return State === 'failing' ? ['warn', 'Not working'] : ['', 'Being removed'];
   }
   if (Capacity !== null && Used >= NEARLY_FULL * Capacity) {
     return ['warn', Used >= Capacity ? 'Full' : 'Nearly full'];

@@ -7,8 +7,9 @@ import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
 import { quotaField, quotaOf } from '../../quota.js';
-import { administratorOption, displayNameField, endAccess, removeFactor, resetPassword } from './invite.js';
+import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
+import { lock, review, unlock } from './lock.js';
 import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
@@ -43,21 +44,24 @@ export async function edit(account, accounts, tools) {
     !account.IsGroup && emailField('E-mail address (optional)', { value: account.Email }),
     account.IsGroup ? membersField(account, accounts) : el('div', {},
       administratorOption({ checked: account.IsAdministrator, disabled }),
-      option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
-        'Cannot sign in. The files stay.')),
+      !account.LockedAt && option('Disabled',
+        { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
+        'Cannot sign in, and their links stop. Nothing is deleted.')),
     account.HasSecondFactor && el('p', {}, button('Remove second factor', instead(removeFactor))),
     outside && el('p', {}, outside),
+    !account.IsGroup && el('fieldset', {}, el('legend', {}, 'After a break-in'), el('div', { class: 'row' },
+      !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),
+      button('Review', instead(review)))),
   ], [
     !disabled && (isPerson ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))
       : button('Delete', instead(remove), 'quiet danger first')),
-    !account.IsGroup && !account.IsDisabled && (account.Provider && !account.HasPassword
-      ? !disabled && button('End all access', instead(endAccess))
-      : button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword))),
+    !account.IsGroup && !account.IsDisabled && (account.HasPassword || !account.Provider)
+      && button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword)),
     submit('Save'),
   ], async (values) => {
     const quota = quotaOf(values);
     const flags = account.IsGroup || disabled ? {}
-      : { IsAdministrator: 'administrator' in values, IsDisabled: 'disabled' in values };
+      : { IsAdministrator: 'administrator' in values, IsDisabled: Boolean(account.LockedAt) || 'disabled' in values };
     const email = account.IsGroup ? {} : { Email: values.email || null };
     const changes = Object.entries({ DisplayName: values.displayName.trim() || account.Name, ...email, ...flags })
       .filter(([key, value]) => value !== account[key]);

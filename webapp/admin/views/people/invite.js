@@ -8,23 +8,12 @@ import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { claimQuestion } from './claim.js';
 
-export const ALSO_LOCKED = 'For a present or former administrator, this can also lock people whose accounts were '
-  + 'reset or linked to single sign-on in the last 30 days. The audit log names them.';
-
 export const displayNameField = (value) =>
   field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });
 
 export const administratorOption = (attributes) =>
   option('Administrator', { type: 'checkbox', name: 'administrator', ...attributes },
     'Manages people and servers, and can open all files.');
-
-const newAccountsOption = (label) => option(label, { type: 'checkbox', name: 'newAccounts' },
-  'Locks the accounts and suspends the group memberships that came through this administrator in the last 30 days, '
-  + 'except yours. Accounts that were enabled are disabled again. Real colleagues then need a new link, and you must '
-  + 'restore their memberships.');
-
-const lockAccount = (name, includesNew) =>
-  api.post(`accounts/${encodeURIComponent(name)}/password-link?lockOut=true&lockNewAccounts=${Boolean(includesNew)}`);
 
 export const sendsMail = async () => (await api.get('mail')).Server !== null;
 
@@ -75,103 +64,33 @@ export async function resetPassword(account, { reload }) {
   const isInvitation = !HasPassword && Email !== null;
   const SendsMail = isInvitation && await sendsMail();
   const dialog = openDialog(HasPassword ? 'Reset password' : 'Invite again');
-  const keepsKey = Name === 's3' && !HasPassword; // the account of the key from the settings
   dialog.show(form([
     el('p', {}, `${Name} chooses a password with a link. `,
-      keepsKey ? 'The key from the settings goes on working.' : 'Using it ends all other access to the account',
-      !keepsKey && (account.HasSecondFactor && !isInvitation ? ', and removes its second factor.' : '.')),
-    account.IsAdministrator && HasPassword && el('p', {}, `Other administrators that ${Name} `
-      + 'appointed lose their rights until you keep them in the review on your account page.'),
+      HasPassword && 'Devices, keys and links keep working. If an intruder may be using the account, lock it.'),
+    account.HasSecondFactor && el('p', {}, 'The link asks for the second factor. If that is lost too, remove it.'),
     isInvitation && option(SendsMail ? `Send it to ${Email}` : `Keep the address ${Email}`,
       { type: 'checkbox', name: 'address', checked: true }, 'Check that this is the address of the right person.'),
-    option('Lock the account now', { type: 'checkbox', name: 'lockOut' },
-      'Choose this if an intruder may be using the account. Its password, keys, links and shares stop working, '
-      + `and no e-mail is sent. ${ALSO_LOCKED}`),
-    account.IsAdministrator && newAccountsOption('Lock it now, and new accounts too'),
-  ], [button('Cancel', dialog.close), submit('Create link')], async ({ address, lockOut, newAccounts }) => {
-    if (lockOut || newAccounts) {
-      showLink(dialog, await lockAccount(Name, newAccounts));
-    } else {
-      showLink(dialog, await (address ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
-        : api.post(`accounts/${Name}/password-link`)));
-    }
+  ], [button('Cancel', dialog.close), submit('Create link')], async ({ address }) => {
+    showLink(dialog, await (address ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
+      : api.post(`accounts/${Name}/password-link`)));
     await reload();
-  }));
-}
-
-/** Resets an account that has no password here. The password link of the answer is not needed. */
-export function endAccess({ Name, Provider, IsAdministrator }, { reload, notify }) {
-  const dialog = openDialog(`End all access of ${Name}?`);
-  dialog.show(form([
-    el('p', {}, `Choose this if an intruder may be using the account, and first change its password at ${Provider}. `
-      + `Its sessions, devices and keys end, and its links and shares are suspended until ${Name} has reviewed them. `
-      + 'If the account was linked by hand, you must link it again.'),
-    el('p', {}, ALSO_LOCKED),
-    IsAdministrator && el('p', {}, 'Single sign-on is suspended too if this administrator has changed it. '
-      + 'Check its settings before you keep it in your review.'),
-    IsAdministrator && newAccountsOption('Lock new accounts too'),
-  ], [button('Cancel', dialog.close), submit('End all access', 'danger')], async ({ newAccounts }) => {
-    const effects = sideEffects(await lockAccount(Name, newAccounts));
-    dialog.close();
-    if (effects.length > 0) {
-      const result = openDialog('Other people are affected');
-      result.show(...effects, doneButton(result, 'primary'));
-    }
-    await reload();
-    notify(`All access of ${Name} has ended.`);
-  }));
-}
-
-/** An intruder may have deleted the robbed account, or turned it into a group, after appointing others. */
-export function lockOutDeleted({ reload, notify }) {
-  const dialog = openDialog('Lock out a deleted account');
-  dialog.show(form([
-    el('p', {}, 'The administrators that this account appointed, also through others, lose their rights until you '
-      + 'keep them. Single sign-on is suspended too if they have changed it. An account that has this name now is '
-      + `locked, and needs a new password. ${ALSO_LOCKED}`),
-    field('Name of the deleted account', { name: 'name', required: true, autocomplete: 'off' }),
-    newAccountsOption('Lock new accounts too'),
-  ], [button('Cancel', dialog.close), submit('Lock out')], async ({ name, newAccounts }) => {
-    const link = await lockAccount(name.trim(), newAccounts);
-    if (link.Url === null && sideEffects(link).length === 0) {
-      dialog.close();
-    } else {
-      showLink(dialog, link);
-    }
-    await reload();
-    notify(`The administrators that came through ${name} are suspended.`);
   }));
 }
 
 export function removeFactor({ Name }, { reload, notify }) {
   confirmAction(`Remove the second factor of ${Name}?`,
     `${Name} is signed out everywhere, and the password alone then signs in. Make sure that it is really ${Name} who `
-    + 'asks for this. If an intruder may know the password, reset the password instead.', 'Remove', async () => {
+    + 'asks for this. If an intruder may know the password, lock the account instead.', 'Remove', async () => {
       await api.remove(`second-factor/${Name}`);
       await reload();
       notify(`The second factor of ${Name} is removed.`);
     });
 }
 
-/** Returns a paragraph for each kind of effect that a lock-out had on other people. */
-function sideEffects({ Name, AlsoLocked = [], AlsoLockedCount = 0, SuspendedMemberships = 0 }) {
-  const unnamed = AlsoLockedCount - AlsoLocked.length;
-  return [
-    AlsoLockedCount > 0 && el('p', {}, el('strong', {}, `Also locked: ${AlsoLocked.join(', ')}`),
-      unnamed > 0 && `, and ${unnamed} more in the audit log`,
-      `. An intruder in the account ${Name} could have signed in to them. `,
-      'Send your colleagues new password links, or link their accounts to single sign-on again. ',
-      'Disable any account that you do not recognize.'),
-    SuspendedMemberships > 0 && el('p', {}, el('strong', {}, `Suspended group memberships: ${SuspendedMemberships}`),
-      '. Each administrator can restore them in the review on their account page.'),
-  ].filter(Boolean);
-}
-
-function showLink(dialog, answer) {
-  const { Name, Url, EndsAt, SentTo, MailFailure } = answer;
+/** Shows a new password link in `dialog`. */
+export function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
   if (Url === null) {
-    dialog.show(el('p', {}, `${Name} is locked out, but gets no link: the account is gone, or has no password here.`),
-      ...sideEffects(answer), doneButton(dialog, 'primary'));
+    dialog.show(el('p', {}, `${Name} gets no link: the password is on the LDAP server.`), doneButton(dialog));
     return;
   }
   dialog.show(MailFailure && el('p', { class: 'error' }, `The e-mail was not sent: ${sentence(MailFailure)}`),
@@ -179,5 +98,5 @@ function showLink(dialog, answer) {
       : `Send this link to ${Name}, who chooses a password with it. `,
     `It works once, ${until(EndsAt)}, and is not shown again.`),
     linkField('Link', Url, SentTo ? '' : 'primary'),
-    ...sideEffects(answer), doneButton(dialog, SentTo ? 'primary' : ''));
+    doneButton(dialog, SentTo ? 'primary' : ''));
 }

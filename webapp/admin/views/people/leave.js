@@ -1,16 +1,16 @@
 // The dialog in which a person leaves. It shows beforehand what will happen, and what stands in the way.
 
 import { VERBATIM, button, field, form, openDialog, option, select, submit } from '../../../shared/forms.js';
+import { linkList, linksOf } from '../../../shared/hand-over.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
-import { ALSO_LOCKED } from './invite.js';
 
 const PAUSE = 1_500; // ms between two questions whether the files are deleted
 
 export async function leave(person, { reload, notify }) {
   const url = `accounts/${person.Name}/departure`;
-  const [facts, all] = await Promise.all([api.get(url), api.get('accounts')]);
+  const [facts, all, links] = await Promise.all([api.get(url), api.get('accounts'), linksOf(person.Name)]);
   const dialog = openDialog(`${person.DisplayName} leaves`);
   if (facts.IsLastAdministrator) {
     dialog.show(el('p', {}, 'This is the last administrator. Make another person an administrator first.'),
@@ -19,8 +19,12 @@ export async function leave(person, { reload, notify }) {
   }
   const others = all.filter((one) => !one.IsGroup && !one.IsDisabled && one.Name !== person.Name);
   const managed = all.filter(({ Name }) => facts.LastManagerOf.includes(Name));
-  const successor = select('Who takes the files over?', 'successor', [['', 'Choose a person'], ...pairs(others)]);
+  const successor = select('Who takes over?', 'successor', [['', 'Choose a person'], ...pairs(others)]);
   const confirmation = field(`To delete the files, type ${person.Name}`, { name: 'confirmation', ...VERBATIM });
+  const allLinks = linkList('Links that the successor takes over', links);
+  const groupLinks = linkList('Links that their groups take over', links.filter(({ Space }) => Space !== person.Name));
+  const linksFor = (files) => (files === 'hand-over' ? allLinks : groupLinks);
+  const linkBox = el('div', { hidden: links.length === 0 });
   const progress = el('p', { role: 'status', hidden: true },
     'The account is disabled. Its files are being deleted; keep this dialog open to delete the account too…');
   const fields = form([
@@ -29,17 +33,16 @@ export async function leave(person, { reload, notify }) {
     successor, confirmation,
     ...managed.map((group) => select(`New manager of ${group.DisplayName}`, `manager:${group.Name}`,
       [['', 'Nobody: administrators run it'], ...pairs(others.filter(({ Name }) => group.Members.includes(Name)))])),
+    linkBox,
     el('ul', { class: 'effects' }, effects(person, facts).map((text) => el('li', {}, text))),
-    option('Suspend what they have set up', { type: 'checkbox', name: 'distrusted' },
-      'Choose this if they should not keep access through a link. Their links, shares and the members that they added '
-      + `then wait for a manager’s review. ${ALSO_LOCKED}`),
     progress,
   ], [button('Cancel', dialog.close), submit('Let them leave', 'danger')], async (values) => {
     for (const { Name } of managed.filter((group) => values[`manager:${group.Name}`])) {
       await api.put(`accounts/${Name}/members/${values[`manager:${Name}`]}?role=manager`);
     }
-    const request = { Files: values.files, Successor: values.successor, IsDistrusted: 'distrusted' in values };
+    const request = { Files: values.files, Successor: values.successor, Links: linksFor(values.files).ids() };
     while (!(await api.post(url, request)).IsDeleted && values.files === 'delete' && fields.isConnected) {
+      request.Links = []; // they have their new owner
       progress.hidden = false;
       await new Promise((resolve) => {
         setTimeout(resolve, PAUSE);
@@ -54,9 +57,10 @@ export async function leave(person, { reload, notify }) {
     const { value } = [...fields.elements.files].find(({ checked }) => checked);
     need(successor, value === 'hand-over');
     need(confirmation, value === 'delete' && facts.HasFiles);
+    linkBox.replaceChildren(linksFor(value).element);
   };
   fields.elements.confirmation.pattern = person.Name.replaceAll('.', '\\.');
-  fields.addEventListener('change', update);
+  fields.elements.files.forEach((choice) => choice.addEventListener('change', update));
   update();
   dialog.show(fields);
 }
@@ -79,8 +83,8 @@ function choices({ Name, DisplayName }, { HasFiles, IsEncrypted, HasObjectLock, 
     option(label, { type: 'radio', name: 'files', value, disabled: Boolean(isImpossible), checked }, hint);
   return [
     HasFiles && choice('hand-over', 'Hand them over, and delete the account', obstacle
-      || `They become the group “Files of ${DisplayName}”, with their versions, trash and shares. Links keep their `
-        + `address, and the group keeps the name ${Name}.`, obstacle, !obstacle),
+      || `They become the group “Files of ${DisplayName}”, with their versions, trash and shares. The group `
+        + `keeps the name ${Name}.`, obstacle, !obstacle),
     choice('keep', HasFiles ? 'Keep them in the disabled account' : 'Keep it, disabled',
       HasFiles && 'Links to these files stop working. You can hand the files over later.', false,
       Boolean(HasFiles ? obstacle : lastKey)),
@@ -90,15 +94,15 @@ function choices({ Name, DisplayName }, { HasFiles, IsEncrypted, HasObjectLock, 
   ];
 }
 
-function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, GroupShares, Stores }) {
+function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, Stores }) {
   return [
     `${DisplayName} is signed out everywhere, and the password ends`
       + `${Credentials > 0 ? `, with ${plural(Credentials, 'device or key', 'devices and keys')}` : ''}.`,
     Provider && `They cannot sign in here again, even if ${Provider} still has them.`,
-    GroupShares > 0 && `Groups keep ${plural(GroupShares, 'link or share', 'links and shares')} that they made.`,
-    IsAdministrator && 'Tokens, invitations and stores that they set up as an administrator wait for your review.',
-    Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Keep `
-      + 'these reachable until the files there have moved to the servers.',
+    'What they have shared with colleagues in groups stays.',
+    IsAdministrator && 'The admin tokens that they created end.',
+    Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Remove `
+      + 'those that leave with them, in their review, and keep them reachable until the files have moved.',
   ].filter(Boolean);
 }
 

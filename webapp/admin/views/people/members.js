@@ -1,6 +1,7 @@
 // The members of a group with their roles, as fields of a form.
 
 import { option } from '../../../shared/forms.js';
+import { confirmHandOver, linksOf } from '../../../shared/hand-over.js';
 import { ROLES, roleSelect } from '../../../shared/roles.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
@@ -34,13 +35,27 @@ export function membersField(group, accounts) {
       el('span', {}, el('b', {}, `${title}: `), allows))));
 }
 
-/** Sends what the values of `membersField` change. */
+/** Sends what the values of `membersField` change. If links would stop, first asks which of them the group keeps. */
 export async function saveMembers(group, accounts, values) {
-  for (const { Name } of accounts) {
-    const wanted = `member:${Name}` in values ? values[`role:${Name}`] : null;
-    const url = `accounts/${group.Name}/members/${Name}`;
-    if (wanted !== roleOf(group, Name)) {
-      await (wanted ? api.put(`${url}?role=${wanted}`) : api.remove(url));
+  const changes = accounts
+    .map(({ Name }) => ({ Name, role: `member:${Name}` in values ? values[`role:${Name}`] : null }))
+    .filter(({ Name, role }) => role !== roleOf(group, Name));
+  const save = async () => {
+    for (const { Name, role } of changes) {
+      const url = `accounts/${group.Name}/members/${Name}`;
+      await (role ? api.put(`${url}?role=${role}`) : api.remove(url));
     }
+  };
+  const links = [];
+  for (const { Name } of changes.filter((one) => mayShare(roleOf(group, one.Name)) && !mayShare(one.role))) {
+    links.push(...await linksOf(Name, group.Name));
+  }
+  if (links.length === 0) {
+    await save();
+  } else if (!await confirmHandOver({ title: 'Keep their links?', label: 'Save members', links, to: group.Name,
+    text: 'The links of people who leave the group, or become viewers, stop.' }, save)) {
+    throw new Error('The members are not saved.');
   }
 }
+
+const mayShare = (role) => ['editor', 'manager'].includes(role);

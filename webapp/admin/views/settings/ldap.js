@@ -15,16 +15,16 @@ export const ldap = {
   title: 'LDAP',
   async show(view, tools) {
     const [{ Settings, Defaults, LastRun }, { Providers }] = await Promise.all(['ldap', 'providers'].map(api.get));
-    const isSuspended = Providers.some(({ Kind, IsSuspended }) => Kind === 'ldap' && IsSuspended);
+    const isOff = Providers.some(({ Kind, IsOff }) => Kind === 'ldap' && IsOff);
     const body = el('div');
     const edit = () => body.replaceChildren(ldapForm(Settings, Defaults, tools, () => compare(LastRun)));
     view.replaceChildren(el('div', { class: 'sign-on' },
       intro('People sign in with the name and password that they have in your company’s LDAP or Active Directory.',
         el('a', { href: '../docs/ldap.html', target: '_blank' }, 'How to set it up')),
-      isSuspended && el('p', { class: 'notice bad' }, 'Nobody can sign in with LDAP: the account of an administrator '
-        + 'who changed it was reset. Check the settings, then save them again.'),
+      isOff && el('p', { class: 'notice bad' },
+        'Signing in with LDAP is turned off. Check the settings, then save them to turn it on.'),
       card('Server', body),
-      Settings && !isSuspended && peopleCard(LastRun, tools)));
+      Settings && !isOff && peopleCard(LastRun, tools)));
     if (Settings) {
       body.append(summary(Settings, edit, tools));
     } else {

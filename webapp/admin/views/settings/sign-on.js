@@ -17,7 +17,7 @@ export const signOn = {
     view.replaceChildren(el('div', { class: 'sign-on' },
       intro('People sign in with their account of the company. Their groups follow it.',
         el('a', { href: '../docs/single-sign-on.html', target: '_blank' }, 'Steps for Keycloak and Entra ID')),
-      providers.filter(({ IsSuspended }) => IsSuspended).map(suspension),
+      providers.filter(({ IsOff }) => IsOff).map(offNotice),
       providers.map((provider) => waitingCard(provider, tools)),
       oidcCard(settings, tools),
       providers.flatMap((provider) => [groupsCard(provider, tools), linkedCard(provider, tools)]),
@@ -31,8 +31,8 @@ async function load(provider) {
   return { ...provider, people, groups };
 }
 
-const suspension = ({ Name }) => el('p', { class: 'notice bad' }, `Nobody can sign in with ${Name}: the account of an `
-  + 'administrator who changed it was reset. Check its settings, groups and linked accounts. Then save its settings.');
+const offNotice = ({ Name }) => el('p', { class: 'notice bad' }, `Signing in with ${Name} is turned off. Check its `
+  + 'settings, groups and linked accounts. Then save its settings to turn it on.');
 
 function rulesCard({ IsOnlyWayIn, PauseDays }, hasOidc, { notify, reload }) {
   return card('Rules', form([

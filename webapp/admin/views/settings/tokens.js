@@ -5,6 +5,7 @@ import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, intro, table } from '../../dom.js';
 import { ago, at } from '../../format.js';
+import { openReview } from '../people/lock.js';
 
 export const tokens = {
   title: 'Tokens',
@@ -19,6 +20,9 @@ export const tokens = {
         notify(`${row.Name} is revoked.`);
       }
     };
+    const review = ({ Id, Name }) => attempt(() => openReview(`Review ${Name}`, { credential: Id }, { reload }));
+    const action = (label, row, act) => el('button',
+      { class: 'small quiet', type: 'button', 'aria-label': `${label} ${row.Name}`, click: () => act(row) }, label);
     const list = card('Tokens and sign-in links', table('Tokens and links', [
       { title: 'Name', cell: (row) => row.Name },
       { title: 'Kind', cell: (row) => el('span', { class: 'pill' }, row.Kind) },
@@ -26,8 +30,7 @@ export const tokens = {
       { title: 'Last used', kind: 'nowrap', cell: (row) => ago(row.UsedAt) },
       { title: 'Ends', kind: 'nowrap', cell: (row) => (row.ExpiresAt ? ago(row.ExpiresAt) : 'when revoked') },
       { title: 'Actions', spoken: true, kind: 'actions',
-        cell: (row) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Revoke ${row.Name}`,
-          click: () => revoke(row) }, 'Revoke') },
+        cell: (row) => [action('Review', row, review), ' ', action('Revoke', row, revoke)] },
     ], all, 'There are no tokens or links. Create a token, or run apidrive admin-link for a new sign-in link.'));
     view.replaceChildren(intro('Tokens let programs use the API. A sign-in link opens this page once.',
       el('button', { type: 'button', click: () => create(reload) }, 'Create…')), list);

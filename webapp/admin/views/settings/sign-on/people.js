@@ -57,8 +57,7 @@ export function linkedCard({ Kind, Name, people }, { notify, reload }) {
     .sort((one, other) => one.Account.localeCompare(other.Account));
   const unlink = (person) => confirmAction(`Unlink ${person.Account}?`, `${titleOf(person)} is signed out, and waits `
     + 'for a new link. The account keeps its files, groups, app passwords and keys; to end its access, disable it '
-    + 'under People. After a reset of the administrator who made the link, the account loses the app passwords and '
-    + 'keys that are newer than the link, and its shares are suspended.', 'Unlink', async () => {
+    + 'under People.', 'Unlink', async () => {
     await api.post(`providers/${Kind}/unlink`, { Subject: person.Subject });
     await reload();
     notify(`${person.Account} is no longer linked.`);

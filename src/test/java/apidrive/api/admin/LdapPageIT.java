@@ -1,7 +1,6 @@
 package apidrive.api.admin;
 
 import static apidrive.testing.TestAccounts.administrator;
-import static apidrive.testing.TestAccounts.createGroup;
 import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +28,7 @@ class LdapPageIT {
             findExistingAccount(browser);
             signIn(browser, node);
             browser.signIn(node);
-            endAccess(browser, node);
+            lockAndUnlock(browser, node);
 
             slapd.close();
             browser.show("settings/ldap");
@@ -41,26 +40,16 @@ class LdapPageIT {
         }
     }
 
-    private static void endAccess(AdminBrowser browser, TestNode node) {
-        administrator(node).ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);
-        TestClient client = TestClient.of(node);
-        TestClient robbed =
-                client.session(client.json("POST", "/api/drive/session", "Name", "ada", "Password", Slapd.PASSWORD));
-        invite(robbed, "mallory");
-        createGroup(robbed, "finance", "bob:editor");
+    private static void lockAndUnlock(AdminBrowser browser, TestNode node) {
+        administrator(node).ok("POST", "/api/admin/accounts/ada/lock");
 
         browser.show("people");
         browser.click(By.cssSelector("[aria-label='Edit ada']"));
-        browser.click("End all access");
-        browser.click(By.name("newAccounts"));
-        browser.screenshot("end-access");
-        browser.click("End all access");
-
-        browser.await("the result", () -> browser.find("dialog[open]").getText().contains("Also locked: mallory."));
-        assertThat(browser.find("dialog[open]").getText()).contains("Suspended group memberships: 1.");
-        assertThat(browser.violations()).isEmpty();
-        browser.screenshot("end-access-result");
+        browser.click("Unlock…");
+        browser.click("Unlock");
         browser.click("Done");
+
+        TestClient.of(node).ok("POST", "/api/drive/session", "Name", "ada", "Password", Slapd.PASSWORD);
     }
 
     private static void setUp(AdminBrowser browser, TestNode node, Slapd slapd) {

@@ -3,8 +3,6 @@ package apidrive.api.pages;
 import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAdmin.linkToken;
-import static apidrive.testing.TestFiles.FILES;
-import static apidrive.testing.TestFiles.createLink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +24,6 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import apidrive.testing.Thorough;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
@@ -189,29 +186,13 @@ class AccountPagesIT {
         browser.assertFitsAndIsAccessible("account-security");
         browser.click("Change password");
         browser.type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
-        browser.click("Done");
+        browser.awaitText("Your password is changed");
         browser.click("Sign out");
         signIn("cleo");
         browser.awaitText("The name or the password is wrong");
         browser.assertFitsAndIsAccessible("account-sign-in");
         browser.type("password", "!", Keys.ENTER);
         browser.awaitText("My files");
-    }
-
-    @Test
-    void the_review_says_why_the_link_of_a_colleague_is_suspended() {
-        TestClient operator = TestAccounts.administrator(node);
-        TestClient mover = TestAccounts.invite(operator, "mona");
-        mover.write(TestFiles.FILES + "mona/press/news.txt", "news");
-        TestFiles.createLink(operator, "mona/press/");
-        mover.post(TestFiles.FILES + "mona/press/?move=wages/").ok();
-        TestAccounts.reset(operator, "mona");
-
-        open("/account/#review");
-        browser.type("name", "mona", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
-
-        browser.awaitText("Files were first moved, renamed or restored here");
-        browser.assertFitsAndIsAccessible("account-review-moved");
     }
 
     @Test
@@ -225,15 +206,13 @@ class AccountPagesIT {
             s3.client().putBucketLifecycleConfiguration(put -> put.bucket("logs")
                     .lifecycleConfiguration(configuration -> configuration.rules(rule)));
             Awaitility.await().until(() -> s3.client().listObjectsV2(list -> list.bucket("logs")).keyCount() == 0);
-            s3.person().ok("DELETE", "/api/drive/account/credentials/" + s3.key().accessKeyId() + "?suspend=true");
         }
         open("/account/#review");
         browser.type("name", "lena", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
-        browser.awaitText("“old…”, by tag or size: deletes files on and after 1970-01-01");
-        browser.assertFitsAndIsAccessible("account-review-lifecycle");
-        browser.click("Remove: Lifecycle rules of lena/logs");
+        browser.tick("Lifecycle rules of lena/logs");
+        browser.click("Remove selected");
         browser.click("Remove");
-        browser.awaitText("Nothing is left to review");
+        browser.awaitText("Removed 1 of 1");
 
         browser.size(1280, 900);
         open("/drive/#files/lena/logs/");
@@ -241,24 +220,6 @@ class AccountPagesIT {
 
         browser.awaitText("The lifecycle rule “tidy” deleted “old.txt”");
         browser.screenshot("drive-activity-lifecycle");
-    }
-
-    @Test
-    void an_app_password_that_has_signed_out_can_still_be_suspended() {
-        TestClient owner = TestClient.of(node).bearer(register("enzo"));
-        TestClient thief = TestClient.of(node).basic(TestAccounts.appPassword(owner));
-        String link = TestFiles.createLink(thief, "enzo/");
-        thief.ok("DELETE", "/api/drive/session");
-        open("/account/#apps");
-        signIn("enzo");
-        browser.awaitText("What it has set up still works (1 item)");
-        browser.assertFitsAndIsAccessible("account-ended");
-
-        browser.click("Delete: dav");
-        browser.clickOn("[name=suspend]");
-        browser.click("Delete");
-
-        browser.await("a suspended link", () -> TestClient.of(node).status("GET", link) == 404);
     }
 
     @Test
@@ -348,112 +309,6 @@ class AccountPagesIT {
         browser.awaitText("Files are stored as");
         assertThat(browser.text()).doesNotContain("Add storage", "Choose where files go");
         browser.screenshot("account-storage-not-allowed");
-    }
-
-    @Thorough
-    @Test
-    void after_a_reset_the_owner_keeps_one_link_and_removes_the_rest() {
-        TestClient admin = administrator(node);
-        TestClient rita = TestAccounts.invite(admin, "rita");
-        admin.ok("PUT", "/api/admin/accounts/rita", "IsAdministrator", true);
-        rita.write(FILES + "rita/Offers/March.pdf", "an offer");
-        rita.ok("POST", "/api/admin/accounts", "Name", "jonas");
-        String offer = createLink(rita, "rita/Offers/March.pdf");
-        rita.ok("PUT", "/api/drive/account/spaces/rita", "HistoryDays", 1);
-        rita.ok("POST", "/api/admin/tokens", "Name", "Backup");
-        String all = createLink(rita.signedOut().basic(TestAccounts.appPassword(rita)), "rita/");
-
-        open("/account/#" + TestAccounts.tokenOf(admin.ok("POST", "/api/admin/accounts/rita/password-link")));
-        browser.type("password", PASSWORD, Keys.ENTER);
-        browser.awaitText("with the app password “dav”, from 127.0.0.1");
-        browser.assertFitsAndIsAccessible("account-review");
-        browser.click("Back to files");
-        browser.awaitText("6 things need your review");
-        browser.assertFitsAndIsAccessible("drive-review-notice");
-        browser.click("Review now");
-        browser.click("Keep: “March.pdf”, shared");
-        browser.clickOn("input[value=same]");
-        browser.assertFitsAndIsAccessible("account-review-keep");
-        browser.clickOn("dialog [type=submit]");
-        browser.await("the link is kept", () -> browser.driver.findElements(By.tagName("dialog")).isEmpty());
-        browser.click("Remove all");
-        browser.clickOn("dialog [type=submit]");
-        browser.click("Keep: Account jonas");
-        browser.awaitText("Nothing is left to review");
-
-        TestClient stranger = admin.signedOut();
-        assertThat(List.of(stranger.status("GET", offer), stranger.status("GET", all))).containsExactly(200, 404);
-
-        browser.click("Security");
-        browser.click("Change password");
-        browser.clickOn("[name=ends]");
-        browser.assertFitsAndIsAccessible("account-change-password");
-        browser.type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
-        browser.click("Done");
-        browser.awaitText("need your review");
-        assertThat(stranger.status("GET", offer)).isEqualTo(404);
-        admin.ok("DELETE", "/api/admin/accounts/jonas");  // another test waits for the only invited person
-    }
-
-    @Thorough
-    @Test
-    void a_stolen_app_password_is_suspended_and_an_account_is_locked() {
-        TestClient admin = administrator(node);
-        TestClient vera = TestAccounts.invite(admin, "vera");
-        admin.ok("PUT", "/api/admin/accounts/vera", "IsAdministrator", true);
-        String link = createLink(vera.signedOut().basic(TestAccounts.appPassword(vera)), "vera/");
-        TestClient walt = TestAccounts.invite(admin, "walt");
-        admin.ok("PUT", "/api/admin/accounts/walt", "IsAdministrator", true);
-        TestAccounts.invite(walt, "xena");
-        walt.ok("PUT", "/api/admin/accounts/xena", "IsAdministrator", true);
-        open("/account/#apps");
-        browser.type("name", "vera", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
-
-        browser.click("Delete: dav");
-        browser.clickOn("[name=suspend]");
-        browser.assertFitsAndIsAccessible("account-suspend");
-        browser.click("Delete");
-        browser.awaitText("1 thing needs your review");
-        open("/admin/#people");
-        browser.click("Edit walt");
-        browser.click("Reset password");
-        browser.clickOn("[name=lockOut]");
-        browser.assertFitsAndIsAccessible("admin-reset");
-        browser.click("Create link");
-        browser.copyFieldValue();
-        open("/account/#review");
-        browser.awaitText("Administrator xena");
-        browser.assertFitsAndIsAccessible("account-review-administrator");
-
-        assertThat(List.of(admin.signedOut().status("GET", link), walt.status("GET", "/api/drive/account")))
-                .containsExactly(404, 401);
-        List.of("walt", "xena").forEach(name -> admin.ok("DELETE", "/api/admin/accounts/" + name));
-        vera.ok("POST", "/api/drive/account/review/remove", "IsAll", true);
-    }
-
-    @Test
-    void the_review_shows_how_an_intruder_has_opened_the_drive() {
-        try (TestNode other = TestNode.start()) {  // without settings that fix the policy
-            TestClient admin = administrator(other);
-            TestClient robbed = TestAccounts.invite(admin, "yara");
-            admin.ok("PUT", "/api/admin/accounts/yara", "IsAdministrator", true);
-            admin.ok("PUT", "/api/admin/policy", "PublicAccess", "read");
-            robbed.ok("PUT", "/api/admin/policy", "PublicAccess", "write", "Registration", true);
-            admin.signedOut().ok("POST", "/api/drive/registration", "Name", "zeno", "Password", PASSWORD);
-            admin.signedOut().ok("POST", "/api/drive/password-link", "Password", PASSWORD,
-                    "Token", TestAccounts.tokenOf(admin.ok("POST", "/api/admin/accounts/yara/password-link")));
-            browser.clearLogsAndOpen(other.uri("/account/#review"));
-            signIn("yara");
-            List.of("Open registration", "Anybody can store and read public files", "Account zeno",
-                    "Registration was opened with the password").forEach(browser::awaitText);
-            browser.assertFitsAndIsAccessible("account-review-policy");
-
-            browser.click("Keep: Open registration");
-
-            browser.await("open registration",
-                    () -> admin.read("/api/admin/policy").contains("\"Registration\":true"));
-            open("/account/");
-        }
     }
 
     @Test

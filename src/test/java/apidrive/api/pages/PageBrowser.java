@@ -53,6 +53,11 @@ final class PageBrowser extends Browser {
         return driver.findElement(locator);
     }
 
+    /** Clicks the checkbox whose label begins with {@code words}. */
+    void tick(String words) {
+        click(By.xpath("//label[starts-with(., '" + words + "')]/input"));
+    }
+
     void awaitText(String words) {
         await(() -> words + " in: " + text(), () -> text().contains(words));
     }

@@ -2,9 +2,6 @@ package apidrive.api.pages;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
-import static apidrive.testing.TestAccounts.appoint;
-import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestAccounts.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -45,7 +42,6 @@ class SignInPagesIT {
             browser.type("password", Keys.chord(Keys.CONTROL, "a"), PASSWORD, Keys.ENTER);
             browser.awaitText("My files");
 
-            lockOutDeletedAdministrator(admin);
             inviteThirty();
             Totp app = requireAndSetUpFactor();
             String recoveryCode = browser.find(".recovery-codes li").getText();
@@ -119,7 +115,7 @@ class SignInPagesIT {
         openLinkIn(smtp.textsTo("ada@example.org").get(1));
         browser.type("password", PASSWORD + "!");
         browser.type("code", recoveryCode, Keys.ENTER);
-        browser.awaitText("review");
+        browser.awaitText("Your password is changed");
         browser.click("Sign out");
     }
 
@@ -136,29 +132,6 @@ class SignInPagesIT {
         browser.assertFitsAndIsAccessible("security-with-factor");
         assertThat(browser.driver.manage().getCookieNamed("apidrive_session").getExpiry())
                 .isAfter(Instant.now().plus(Duration.ofDays(29)));
-    }
-
-    private void lockOutDeletedAdministrator(TestClient operator) {
-        TestClient intruder = appoint(appoint(operator, "robbed"), "intruder");
-        intruder.ok("DELETE", "/api/admin/accounts/robbed");
-        browser.open(node.uri("/admin/#people"));
-        browser.awaitText("If an account is taken over");
-        browser.click("Edit intruder");
-        browser.click("Reset password");
-        browser.awaitText("and new accounts too");
-        browser.assertFitsAndIsAccessible("reset-administrator");
-        browser.click("Cancel");
-        browser.clickOn("main summary");
-        browser.assertFitsAndIsAccessible("people-break-in");
-        browser.click("Lock out by name");
-        browser.assertFitsAndIsAccessible("lock-out-deleted");
-        browser.type("newAccounts", Keys.SPACE);
-        browser.type("name", "robbed", Keys.ENTER);
-        browser.awaitText("came through robbed are suspended");
-        browser.awaitText("Also locked: intruder.");
-        browser.assertFitsAndIsAccessible("also-locked");
-        browser.click("Done");
-        intruder.get("/api/admin/accounts").is(401);
     }
 
     private void removeFactorAsAdministrator() {

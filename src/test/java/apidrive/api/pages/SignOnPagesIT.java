@@ -100,10 +100,8 @@ class SignOnPagesIT {
             System.clearProperty(CONFIG);
         }
         browser.open(node.uri("/account/#security"));
-        browser.click("End everything else");
+        browser.awaitText("Change your password there");
         browser.screenshot("sign-on-security");
-        browser.click("End everything else");
-        browser.awaitText("Only this browser is still signed in");
     }
 
     private void closeTheOtherWays() {

@@ -1,0 +1,49 @@
+// The dialogs for a break-in: lock an account, review what it has made, and unlock it.
+
+import { button, confirmAction, doneButton, form, openDialog, submit } from '../../../shared/forms.js';
+import { reviewPanel } from '../../../shared/review.js';
+import * as api from '../../api.js';
+import { el } from '../../dom.js';
+import { showLink } from './invite.js';
+
+export function lock(account, tools) {
+  const { Name, DisplayName, Provider } = account;
+  const text = ['Choose this if an intruder may be using the account. It is disabled, and its password, sessions, '
+    + 'devices and keys end for good. Its links stop until you unlock it. Its files stay, and colleagues keep what '
+    + 'they have.', Provider && ` Also change its password at ${Provider}.`];
+  confirmAction(`Lock ${DisplayName}?`, text, 'Lock', async () => {
+    await api.post(`accounts/${Name}/lock`);
+    tools.attempt(() => openReview(`${DisplayName} is locked`, { account: Name }, tools));
+    await tools.reload();
+  });
+}
+
+export const review = ({ Name, DisplayName, LockedAt }, tools) =>
+  openReview(`Review ${DisplayName}`, { account: Name }, tools, LockedAt);
+
+/** Shows a `reviewPanel` in a dialog. */
+export async function openReview(title, subject, { reload }, lockedAt) {
+  const panel = await reviewPanel(subject, lockedAt);
+  const dialog = openDialog(title);
+  dialog.closed.then(reload);
+  dialog.show(el('p', {}, 'Choose a day before the break-in. The list includes the work of the accounts that were '
+    + 'created or reset since then.'), panel, doneButton(dialog));
+}
+
+export async function unlock({ Name, DisplayName, Provider, LockedAt }, { reload }) {
+  const panel = await reviewPanel({ account: Name }, LockedAt);
+  const dialog = openDialog(`Unlock ${DisplayName}`);
+  dialog.closed.then(reload);
+  dialog.show(el('p', {}, 'First remove what an intruder has made: all links that are left work again.'), panel,
+    form([], [button('Cancel', dialog.close), submit('Unlock')], async () => {
+      if (panel.querySelector('input:checked')) {
+        throw new Error('First remove the ticked items, or untick them.');
+      }
+      await api.put(`accounts/${Name}`, { IsDisabled: false });
+      if (Provider) {
+        dialog.show(el('p', {}, `${DisplayName} can sign in with ${Provider} again.`), doneButton(dialog, 'primary'));
+      } else {
+        showLink(dialog, await api.post(`accounts/${Name}/password-link`));
+      }
+    }));
+}

@@ -1,0 +1,93 @@
+// The review: lists what an account or credential has made since a date, and removes what is ticked.
+
+import { el } from './dom.js';
+import { count, plural, sentence } from './format.js';
+import { confirmAction, field, form, select, submit } from './forms.js';
+import { drive, send } from './http.js';
+import { allEntries, batches } from './paging.js';
+import { describe, makerOf } from './review-entries.js';
+import { tickList } from './ticks.js';
+
+const DAYS = 7; // that the list goes back at first
+const MAX_IDS = 200; // that the server takes in one request
+
+const isShare = ({ Kind }) => Kind === 'share';
+
+/** Removes at most 200 entries of the review. Resolves with the {Id, Detail} of each that stays. */
+export const removeEntries = async (Ids) => (await send('POST', drive('review/remove'), { Ids })).Failed;
+
+/**
+ * Resolves with the review of {account} or {credential}; with neither, of the caller's account. It begins a week
+ * before `lockedAt`, or before today.
+ */
+export async function reviewPanel(subject, lockedAt) {
+  const since = field('Made since',
+    { name: 'since', type: 'date', value: firstDay(new Date(lockedAt ?? Date.now())) });
+  const maker = select('Made with', 'maker', []);
+  const list = el('div');
+  const status = el('div', { role: 'status' });
+  const start = () => new Date(since.control.value ? `${since.control.value}T00:00` : 0);
+  let entries;
+
+  async function load() {
+    const from = start();
+    const found = await allEntries('review', { ...subject, since: from.toISOString() });
+    if (from.getTime() === start().getTime()) { // otherwise a later call is under way
+      entries = found.sort((one, other) => isShare(one) - isShare(other)); // many shares must not hide the rest
+      offerMakers(maker.control, entries);
+      draw();
+    }
+  }
+
+  function draw() {
+    const shown = entries.filter((entry) => ['', makerOf(entry)].includes(maker.control.value));
+    list.replaceChildren(shown.length > 0 ? removalForm(shown.map((entry) => describe(entry, start())), status, load)
+      : el('p', {}, 'There is nothing from this time.'));
+  }
+
+  since.addEventListener('change', () => load().catch(({ message }) =>
+    list.replaceChildren(el('p', { class: 'error', role: 'alert' }, sentence(message)))));
+  maker.addEventListener('change', draw);
+  await load();
+  return el('div', { class: 'stack' }, el('div', { class: 'columns broad' }, since, maker), list, status);
+}
+
+function firstDay(last) {
+  return new Date(Date.UTC(last.getFullYear(), last.getMonth(), last.getDate() - DAYS)).toISOString().split('T')[0];
+}
+
+/** The choices come from the entries, so that they include credentials that have ended. */
+function offerMakers(control, entries) {
+  const chosen = control.value;
+  control.replaceChildren(...Array.from(new Set(['', ...entries.map(makerOf), chosen]), (value) =>
+    el('option', { value, selected: value === chosen }, value || 'Any password or key')));
+}
+
+function removalForm(items, status, reload) {
+  const { element, ticked } = tickList('Tick what should not be there', items);
+  return form([element], [submit('Remove selected', 'danger')], () => {
+    const chosen = ticked();
+    if (chosen.length === 0) {
+      throw new Error('Tick what you want to remove.');
+    }
+    const text = el('span', { role: 'status' }, 'No file is deleted. You cannot undo this.');
+    confirmAction(`Remove ${plural(chosen.length, 'item')}?`, text, 'Remove', async () => {
+      const failures = await removeAll(chosen, text).finally(reload);
+      status.replaceChildren(el('p', {}, `Removed ${count(chosen.length - failures.length)} of `
+        + `${count(chosen.length)}.`), ...failures.map((failure) => el('p', { class: 'error' }, failure)));
+      status.scrollIntoView({ block: 'nearest' });
+    });
+  });
+}
+
+/** Resolves with a sentence for each item that stays. */
+async function removeAll(items, progress) {
+  const failures = [];
+  for (const [index, batch] of batches(items, MAX_IDS).entries()) {
+    progress.textContent = `Removing: ${count(index * MAX_IDS)} of ${count(items.length)} done.`;
+    for (const { Id, Detail } of await removeEntries(batch.map(({ id }) => id))) {
+      failures.push(`${batch.find(({ id }) => id === Id).label}: ${sentence(Detail)}`);
+    }
+  }
+  return failures;
+}
