@@ -48,6 +48,7 @@
       <item name="Accounts and groups" href="accounts.html"/>
       <item name="Groups and roles" href="groups.html"/>
       <item name="When a person leaves" href="leaving.html"/>
+      <item name="A laptop was stolen" href="stolen-laptop.html"/>
       <item name="Single sign-on" href="single-sign-on.html"/>
       <item name="LDAP and Active Directory" href="ldap.html"/>
       <item name="After a break-in" href="break-in.html"/>

@@ -4,6 +4,7 @@ import { el } from '../shared/dom.js';
 import { form, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { pageCard } from '../shared/parts.js';
+import { requireRecentSignIn } from '../shared/session.js';
 
 const KINDS = {
   connect: { check: 'account/devices/check', allow: 'account/devices', where: 'app', verb: 'Connect',
@@ -29,6 +30,9 @@ export async function deviceConsent(session, kind, request) {
     if (pressed === cancel) {
       finish(outcome('Nothing was connected', 'The device has no access to your files. You can close this page.'));
     } else {
+      if (kind === 'program') {
+        await requireRecentSignIn(); // the command's sign-in is as old as that of this browser
+      }
       await send('POST', drive(allow), { Request: request });
       finish(outcome('Your device is connected', `Go back to the ${where} to continue. You can close this page.`));
     }

@@ -5,14 +5,14 @@ import { DriveUnavailable } from '../shared/http.js';
 import { faceTile, icon } from '../shared/icons.js';
 import { router, errorCard } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
-import { finishSignOn, isBackFromProvider } from '../shared/sign-on.js';
+import { finishSignOn, forwardConfirmation, isBackFromProvider } from '../shared/sign-on.js';
 import { consentForm } from './consent.js';
 import { deviceConsent } from './device-consent.js';
 import { forgottenPasswordForm } from './email.js';
 import { restorePlace } from './provider-trip.js';
 import { requiredFactor } from './second-factor.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
-import { signOnFailure } from './sign-on.js';
+import { signOnFailure, signOnForwarded } from './sign-on.js';
 import { apps } from './views/apps.js';
 import { devices } from './views/devices.js';
 import { groups } from './views/groups.js';
@@ -29,6 +29,9 @@ const byId = (id) => document.getElementById(id);
 
 const show = router(async () => {
   const session = await loadSession();
+  if (isBackFromProvider() && forwardConfirmation()) {
+    return signOnForwarded();
+  }
   if (isBackFromProvider()) {
     return finishSignOn().then(({ place, failure }) => (failure ? signOnFailure(failure, place) : goTo(place)));
   }

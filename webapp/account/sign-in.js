@@ -61,6 +61,7 @@ export function providerFailure(reason, isSignedIn) {
       : ' If you already have an account with this e-mail address, sign in with your password first.'}`,
     unauthenticated: 'Sign in at this address first, then connect the account.',
     second_factor: 'This account needs a second factor, so a cloud account cannot sign in. Use your password.',
+    sign_in_again: 'Your sign-in is more than ten minutes old. Add the storage again, and confirm that it is you.',
     not_found: 'This provider or space is not available.',
     store_check_failed: 'A test file could not be stored in the cloud account. Is it full?',
     store_unavailable: 'The provider did not answer, or did not grant all the access that is needed.',

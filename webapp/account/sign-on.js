@@ -5,6 +5,9 @@ import { sentence } from '../shared/format.js';
 import { pageCard } from '../shared/parts.js';
 import { signOnForm } from '../shared/sign-on.js';
 
+/** Stays in the tab of a confirmation if the browser does not let it close itself. */
+export const signOnForwarded = () => pageCard('You can close this tab', 'Go on in the tab where you began.');
+
 /** Says why the provider's answer has signed nobody in. `place` is the page that asked. */
 export const signOnFailure = ({ message }, place) => pageCard('You are not signed in', sentence(message),
   signOnForm('Try again', place), el('p', { class: 'note' }, el('a', { href: '#' }, 'Back to the sign-in page')));

@@ -7,6 +7,7 @@ const GATEWAY_ERRORS = [502, 504];
 const NO_DIRECTORY = 'urn:apidrive:problem:directory-unavailable';
 const OBJECT_LOCKED = 'urn:apidrive:problem:object-locked';
 const SECOND_FACTOR = 'urn:apidrive:problem:second-factor';
+const SIGN_IN_AGAIN = 'urn:apidrive:problem:sign-in-again';
 let csrf = SIGNED_OUT;
 
 /** An error response, with a message for the user. Status 0 means that there was no response. */
@@ -31,6 +32,9 @@ export class ObjectLocked extends HttpError {}
 /** The code of the second factor is missing or wrong. */
 export class CodeNeeded extends HttpError {}
 
+/** The request needs a recent sign-in. */
+class SignInNeeded extends HttpError {}
+
 /** How long a page waits before it asks an unavailable drive again, in ms. */
 export const RETRY_PAUSE = 3_000;
 
@@ -49,9 +53,20 @@ export const drive = (route) => new URL(`../api/drive/${route}`, import.meta.url
 /** Percent-encodes each name of a path. */
 export const encodePath = (path) => path.split('/').map(encodeURIComponent).join('/');
 
-/** Sends `body` as JSON and returns the JSON of the answer, or null. Throws HttpError. */
+/**
+ * Sends `body` as JSON and returns the JSON of the answer, or null. Throws HttpError. If the request needs a recent
+ * sign-in, asks the person for it, and sends the request again.
+ */
 export async function send(method, url, body) {
-  const text = await (await exchange(method, url, body)).text();
+  const answer = await exchange(method, url, body).catch(async (failure) => {
+    if (!(failure instanceof SignInNeeded)) {
+      throw failure;
+    }
+    const { confirmSignIn } = await import('./confirm-sign-in.js'); // not above: workers use this module too
+    await confirmSignIn();
+    return exchange(method, url, body);
+  });
+  const text = await answer.text();
   return text ? JSON.parse(text) : null;
 }
 
@@ -79,6 +94,9 @@ export function httpError(status, body) {
     const { type, detail } = JSON.parse(body);
     if (type === OBJECT_LOCKED) {
       return new ObjectLocked(status, detail);
+    }
+    if (type === SIGN_IN_AGAIN) {
+      return new SignInNeeded(status, detail);
     }
     if (type === SECOND_FACTOR) {
       return new CodeNeeded(status, detail);

@@ -34,6 +34,9 @@ export function signIn(name, password, code, staysSignedIn) {
     .catch(withMessages({ 401: 'The name or the password is wrong. Try again.', 429: !code && LOCKED_OUT }));
 }
 
+/** Asks for a recent sign-in, if there is none, before a step that goes on outside this page. */
+export const requireRecentSignIn = () => send('GET', drive('account/recent-sign-in'));
+
 export async function signOut() {
   const { Name, NeedsSecondFactor } = await loadSession();
   if (Name !== null || NeedsSecondFactor) {

@@ -6,6 +6,7 @@ import { drive, send } from './http.js';
 
 const TRIP = 'apidrive-sign-on';
 const TRIAL = 'apidrive-sign-on-trial';
+const CONFIRMATION = 'apidrive-sign-on-confirmation';
 
 /** The redirect URI for the address at which this browser has opened the drive. */
 export const REDIRECT_URI = new URL('../account/', import.meta.url).href;
@@ -31,12 +32,9 @@ export const isBackFromProvider = () => new URLSearchParams(location.search).has
  * failure}: the page that asked, and why the browser is not signed in.
  */
 export async function finishSignOn() {
-  const query = new URLSearchParams(location.search);
-  history.replaceState(null, '', location.pathname);
+  const answer = takeAnswer();
   const { place = REDIRECT_URI, isTrial = false } = JSON.parse(sessionStorage.getItem(TRIP)) ?? {};
   sessionStorage.removeItem(TRIP);
-  const answer = { State: query.get('state'), Code: query.get('code'), Issuer: query.get('iss'),
-    Error: query.get('error'), ErrorDescription: query.get('error_description') };
   if (!isTrial) {
     return send('POST', drive('sign-on/complete'), answer).then(() => ({ place }), (failure) => ({ place, failure }));
   }
@@ -44,6 +42,35 @@ export async function finishSignOn() {
     .catch(({ message }) => ({ Steps: [{ Name: 'Sign-in', Outcome: 'failed', Detail: message }] }));
   sessionStorage.setItem(TRIAL, JSON.stringify(Steps));
   return { place };
+}
+
+/**
+ * Prepares a new sign-in for this session. Resolves with {url, stop}: open `url` in another tab, so that this one
+ * keeps its forms. Each answer of the provider calls `done` or `fail`, until `stop` is called.
+ */
+export async function prepareConfirmation(done, fail) {
+  const { Url } = await send('POST', drive('sign-on'), { RedirectUri: REDIRECT_URI });
+  localStorage.setItem(CONFIRMATION, new URL(Url).searchParams.get('state'));
+  const channel = new BroadcastChannel(CONFIRMATION);
+  channel.onmessage = ({ data }) => send('POST', drive('sign-on/complete?confirm=true'), data).then(done, fail);
+  return { url: Url, stop: () => channel.close() };
+}
+
+/** If another tab waits for the provider's answer, sends it there, tries to close this tab, and returns true. */
+export function forwardConfirmation() {
+  if (new URLSearchParams(location.search).get('state') !== localStorage.getItem(CONFIRMATION)) {
+    return false;
+  }
+  new BroadcastChannel(CONFIRMATION).postMessage(takeAnswer());
+  window.close();
+  return true;
+}
+
+function takeAnswer() {
+  const query = new URLSearchParams(location.search);
+  history.replaceState(null, '', location.pathname);
+  return { State: query.get('state'), Code: query.get('code'), Issuer: query.get('iss'), Error: query.get('error'),
+    ErrorDescription: query.get('error_description') };
 }
 
 /** Returns the steps of a trial once; null if none has just ended. */

@@ -1,5 +1,6 @@
 // The computers and phones whose sync apps use the account, and how to connect another.
 
+import { confirmWipe } from '../../shared/devices.js';
 import { el } from '../../shared/dom.js';
 import { button, copyField, doneButton, openDialog } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
@@ -36,8 +37,9 @@ function deviceRow(device, reload) {
     : `Waiting for the app until ${timeOfDay(EndsAt)}`;
   const disconnect = () => confirmRevocation(device, 'Disconnect',
     'It stops syncing, and can no longer open your files. The files that it has downloaded stay on it.', reload);
+  const erase = () => confirmWipe(Name, () => send('POST', drive(`account/devices/${device.Id}/wipe`)).then(reload));
   return row({ tile: iconTile(/^(Android|iOS) /.test(Name) ? 'phone' : 'screen'), name: el('bdi', {}, Name), about },
-    button('Disconnect', disconnect, '', Name));
+    button('Disconnect', disconnect, '', Name), UsedAt && button('Disconnect and erase', erase, '', Name));
 }
 
 function instructions(onScan) {

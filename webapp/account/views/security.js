@@ -1,5 +1,6 @@
 // The password, second factor and e-mail address of the account, and where it is signed in.
 
+import { browserName } from '../../shared/devices.js';
 import { el } from '../../shared/dom.js';
 import { button, confirmAction, field, form, newPasswordField, openDialog, submit } from '../../shared/forms.js';
 import { drive, withMessages, send } from '../../shared/http.js';
@@ -14,10 +15,6 @@ import { providerSection } from '../sign-on.js';
 import { NEW_PASSWORD, afterNewPassword } from './new-password.js';
 
 const SESSIONS = drive('account/sessions');
-// The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.
-const BROWSERS = { Edg: 'Edge', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' };
-const SYSTEMS = { Android: 'Android', iPhone: 'iPhone', iPad: 'iPad', Windows: 'Windows', Macintosh: 'macOS',
-  Linux: 'Linux' };
 
 export const security = {
   title: 'Security',
@@ -61,15 +58,10 @@ function changePassword(session) {
 }
 
 function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, reload) {
-  const name = device(UserAgent ?? '');
+  const name = browserName(UserAgent ?? '');
   const end = () => confirmAction(`Sign out ${name}?`, 'It must then sign in again.', 'Sign out',
     () => send('DELETE', `${SESSIONS}/${Id}`).then(reload));
   return row({ tile: iconTile('screen'), name,
     about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}` },
     IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
-}
-
-function device(agent) {
-  const find = (names) => names[Object.keys(names).find((word) => agent.includes(word))];
-  return [find(BROWSERS), find(SYSTEMS)].filter(Boolean).join(' on ') || agent || 'Unknown program';
 }

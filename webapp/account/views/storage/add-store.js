@@ -7,6 +7,7 @@ import { sentence } from '../../../shared/format.js';
 import { VERBATIM, button, doneButton, field, form, openDialog, submit } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
+import { requireRecentSignIn } from '../../../shared/session.js';
 import { rememberPlace, returnAddress } from '../../provider-trip.js';
 
 const ROOT = new URL('../../../', import.meta.url).href;
@@ -43,13 +44,15 @@ export function addStore({ scope, providers, refresh }) {
     dialog.close();
     await refresh();
   }));
+  const addAccount = (provider) => requireRecentSignIn().then(() => connect(provider, scope), ({ message }) =>
+    dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button('Back', choose))));
   function choose() {
     dialog.show(el('p', {}, 'Storage that you add gets only encrypted data, without file names.'),
       el('div', { class: 'kinds' },
         choice('screen', 'A computer', async () => dialog.show(...await computer(scope, choose))),
         choice('bucket', 'An S3 bucket', () => addCloud('s3')),
         choice('globe', 'A WebDAV server', () => addCloud('webdav')),
-        providers.map((provider) => choice('cloud', provider.Name, () => connect(provider, scope)))),
+        providers.map((provider) => choice('cloud', provider.Name, () => addAccount(provider)))),
       ...providers.length > 0 && !scope.IsShared ? [el('p', {}, SIGN_IN_HINT)] : []);
   }
   choose();

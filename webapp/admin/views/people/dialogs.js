@@ -7,6 +7,7 @@ import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
 import { quotaField, quotaOf } from '../../quota.js';
+import { showClients } from './clients.js';
 import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
 import { lock, review, unlock } from './lock.js';
@@ -47,7 +48,9 @@ export async function edit(account, accounts, tools) {
       !account.LockedAt && option('Disabled',
         { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
         'Cannot sign in, and their links stop. Nothing is deleted.')),
-    account.HasSecondFactor && el('p', {}, button('Remove second factor', instead(removeFactor))),
+    !account.IsGroup && el('div', { class: 'row' },
+      isPerson && button('Devices, keys and sessions', instead(showClients)),
+      account.HasSecondFactor && button('Remove second factor', instead(removeFactor))),
     outside && el('p', {}, outside),
     !account.IsGroup && el('fieldset', {}, el('legend', {}, 'After a break-in'), el('div', { class: 'row' },
       !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),

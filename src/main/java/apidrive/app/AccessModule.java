@@ -13,12 +13,14 @@ import apidrive.api.accounts.DeviceResource;
 import apidrive.api.accounts.EncryptionResource;
 import apidrive.api.accounts.GroupResource;
 import apidrive.api.accounts.NewsResource;
+import apidrive.api.accounts.RecentSignInResource;
 import apidrive.api.accounts.ReviewResource;
 import apidrive.api.accounts.SecondFactorResource;
 import apidrive.api.accounts.ShareResource;
 import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.drive.AccountAdminResource;
+import apidrive.api.admin.drive.AccountClientResource;
 import apidrive.api.admin.drive.DepartureResource;
 import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.MailResource;
@@ -41,6 +43,7 @@ import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.AccountKeys;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
+import apidrive.directory.account.Clients;
 import apidrive.directory.account.CredentialLimits;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Departures;
@@ -49,6 +52,7 @@ import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Members;
 import apidrive.directory.account.Passwords;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.ldap.LdapSetup;
@@ -200,7 +204,9 @@ final class AccessModule implements AutoCloseable {
                         new CredentialLimits(database), clock),
                 new GroupResource(authenticator, new Members(database)),
                 new DepartureResource(new Departures(database)),
-                new DeviceResource(authenticator, devices(database)),
+                new DeviceResource(authenticator, devices(database), new Clients(database)),
+                new AccountClientResource(new Clients(database)),
+                new RecentSignInResource(authenticator, passwords, new RecentSignIn(database)),
                 new ReviewResource(authenticator, reviews, shares),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),

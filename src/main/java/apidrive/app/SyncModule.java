@@ -18,6 +18,7 @@ import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.files.UploadRoutes;
 import apidrive.api.sync.login.LoginRoutes;
+import apidrive.api.sync.login.WipeRoutes;
 import apidrive.api.sync.sharing.InternalLinkRoutes;
 import apidrive.api.sync.sharing.RecipientRoutes;
 import apidrive.api.sync.sharing.ShareProperties;
@@ -25,6 +26,7 @@ import apidrive.api.sync.sharing.ShareRoutes;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.Trash;
+import apidrive.directory.account.Clients;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.share.Recipients;
 import apidrive.directory.share.ShareUpdates;
@@ -54,6 +56,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         return new SyncProtocol(List.of(
                 new ServerRoutes(access.policies()),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
+                new WipeRoutes(new Clients(database)),
                 new UserRoutes(new Profiles(database)),
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives, responder),
                 new TrashRoutes(database, drives, deleted),

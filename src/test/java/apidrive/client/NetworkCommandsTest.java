@@ -66,7 +66,7 @@ class NetworkCommandsTest {
         soon().untilAsserted(() -> assertThat(listed(two, "draining")).contains(one.uri("").toString()));
         assertThat(one.database()
                 .number("SELECT count(*) FROM apidrive_view.audit WHERE action = 'set-state' AND outcome = 'done'"
-                + " AND actor = 'test'")).isEqualTo(2);
+                + " AND actor = 'the operator''s token \"test\"'")).isEqualTo(2);
         assertThat(one.database()
                 .number("SELECT count(*) FROM apidrive.node WHERE declared = 'draining'")).isEqualTo(1);
         assertThat(Cli.run("state", "active", "--server", one.uri(""), "--token-file", token).code()).isZero();

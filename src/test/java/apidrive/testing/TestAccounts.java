@@ -1,5 +1,6 @@
 package apidrive.testing;
 
+import java.time.Duration;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
@@ -50,6 +51,12 @@ public final class TestAccounts {
         TestClient person = sender.signedOut();
         return person.session(
                 person.json("POST", "/api/drive/password-link", "Token", tokenOf(link), "Password", PASSWORD));
+    }
+
+    /** Makes all sessions of an account as if they had signed in this long ago. */
+    public static void setSignInAge(TestNode node, String name, Duration age) {
+        new Database(node.directory().runner()).update(
+                "UPDATE directory.session SET created_at = now() - ?::interval WHERE name = ?", age.toString(), name);
     }
 
     /** Returns the token in an invitation or reset link. */

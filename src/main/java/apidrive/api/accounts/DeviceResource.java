@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.account.Clients;
 import apidrive.directory.account.Devices;
 import apidrive.directory.account.Identity;
 import apidrive.http.Fields;
@@ -12,6 +13,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
@@ -24,10 +26,12 @@ import jakarta.ws.rs.core.Context;
 public final class DeviceResource {
     private final Authenticator authenticator;
     private final Devices devices;
+    private final Clients clients;
 
-    public DeviceResource(Authenticator authenticator, Devices devices) {
+    public DeviceResource(Authenticator authenticator, Devices devices, Clients clients) {
         this.authenticator = authenticator;
         this.devices = devices;
+        this.clients = clients;
     }
 
     /** Returns which device asks for access. The request is in the body to keep it out of logs. */
@@ -56,6 +60,14 @@ public final class DeviceResource {
         Identity person = authenticator.requireSession(request);
         Devices.ScanCode code = devices.createScanCode(person, authenticator.actor(person, request));
         return new Document().with("Id", code.id().toString()).with("Code", code.code());
+    }
+
+    /** Disconnects a device, and asks its app to erase the account's files. */
+    @POST
+    @Path("{id}/wipe")
+    public void wipe(@PathParam("id") String id, @Context HttpServletRequest request) {
+        Identity person = authenticator.requireSession(request);
+        clients.beginWipe(person.name(), Fields.id(id), authenticator.actor(person, request));
     }
 
     private static String signedRequest(Document body) {

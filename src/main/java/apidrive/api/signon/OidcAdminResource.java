@@ -50,7 +50,7 @@ public final class OidcAdminResource {
     @PUT
     @Consumes(Format.JSON_TYPE)
     public Document save(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        Audit.Actor actor = AccessFilter.recentActor(request);
         Provider provider = OidcSettings.parse(body, providers.find(OIDC));
         List<CheckStep> steps = OidcCheck.run(flow.http(), provider);
         if (!CheckStep.havePassed(steps)) {
@@ -66,7 +66,7 @@ public final class OidcAdminResource {
     @Path("test")
     @Consumes(Format.JSON_TYPE)
     public Document test(Document body, @Context HttpServletRequest request) {
-        AccessFilter.actorWithSession(request);
+        AccessFilter.recentActor(request);
         return CheckStep.report(OidcCheck.run(flow.http(), OidcSettings.parse(body, providers.find(OIDC))));
     }
 
@@ -75,7 +75,6 @@ public final class OidcAdminResource {
     @Path("trial")
     @Consumes(Format.JSON_TYPE)
     public Document trial(Document body, @Context HttpServletRequest request) {
-        AccessFilter.actorWithSession(request);
         Provider provider = flow.provider();
         Claims claims = flow.complete(provider, body, request);
         links.add(OIDC, claims.person());

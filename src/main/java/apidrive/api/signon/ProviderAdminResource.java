@@ -29,7 +29,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
 
-/** The rules, people and groups of both kinds of provider. Each change needs a session. */
+/** The rules, people and groups of both kinds of provider. Each change needs a recent sign-in. */
 @Path("/api/admin/providers")
 @Produces(Format.JSON_TYPE)
 public final class ProviderAdminResource {
@@ -61,7 +61,7 @@ public final class ProviderAdminResource {
     @PUT
     @Consumes(Format.JSON_TYPE)
     public void setRules(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        Audit.Actor actor = AccessFilter.recentActor(request);
         Fields fields = new Fields(body).only("IsOnlyWayIn", "PauseDays");
         Optional<Integer> days = fields.number("PauseDays", 1, MAX_PAUSE_DAYS).map(Long::intValue);
         fields.flag("IsOnlyWayIn").ifPresent(isOn -> rules.setOnlyWayIn(isOn, actor));
@@ -73,7 +73,7 @@ public final class ProviderAdminResource {
     @DELETE
     @Path("{kind}")
     public void delete(@PathParam("kind") String kind, @Context HttpServletRequest request) {
-        providers.delete(ProviderKind.parse(kind), AccessFilter.actorWithSession(request));
+        providers.delete(ProviderKind.parse(kind), AccessFilter.recentActor(request));
     }
 
     @GET
@@ -90,7 +90,7 @@ public final class ProviderAdminResource {
     public void link(@PathParam("kind") String kind, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body).only("Subject", "Account");
         links.link(ProviderKind.parse(kind), fields.required("Subject"), fields.text("Account"),
-                AccessFilter.actorWithSession(request));
+                AccessFilter.recentActor(request));
     }
 
     @POST
@@ -98,7 +98,7 @@ public final class ProviderAdminResource {
     @Consumes(Format.JSON_TYPE)
     public void unlink(@PathParam("kind") String kind, Document body, @Context HttpServletRequest request) {
         links.unlink(ProviderKind.parse(kind), new Fields(body).only("Subject").required("Subject"),
-                AccessFilter.actorWithSession(request));
+                AccessFilter.recentActor(request));
     }
 
     @GET
@@ -116,7 +116,7 @@ public final class ProviderAdminResource {
     public void map(@PathParam("kind") String kind, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body).only("Name", "Group");
         groups.map(ProviderKind.parse(kind), fields.required("Name"), fields.text("Group"),
-                AccessFilter.actorWithSession(request));
+                AccessFilter.recentActor(request));
     }
 
     private Document describe(Link link) {

@@ -6,6 +6,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Identity;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.provider.Person;
 import apidrive.directory.provider.Provider;
@@ -20,6 +21,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -57,19 +59,27 @@ public final class SignOnResource {
         return flow.begin(new Fields(body).only("RedirectUri").required("RedirectUri"), request);
     }
 
-    /** Opens a session with the parameters that the provider has added to the redirect URI. */
+    /**
+     * Opens a session with the parameters that the provider has added to the redirect URI. With {@code confirm}, the
+     * browser keeps its session, which then has a {@link RecentSignIn}.
+     */
     @POST
     @Path("complete")
     @Consumes(Format.JSON_TYPE)
-    public Response complete(Document body, @Context HttpServletRequest request) {
+    public Response complete(Document body, @QueryParam("confirm") boolean confirms,
+            @Context HttpServletRequest request) {
         Provider provider = flow.provider();
         Person person = flow.complete(provider, body, request).person();
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
         Account account = accounts.admit(provider, person, device.client());
         Sessions.Opened session = accounts.open(ProviderKind.OIDC, account, device);
-        return Response.noContent()
-                .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
-                .header(HttpHeaders.SET_COOKIE, flow.cookie(request, "")).build();
+        Response.ResponseBuilder answer = Response.noContent();
+        if (confirms) {
+            authenticator.renewSignIn(request, session);
+        } else {
+            answer.header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device));
+        }
+        return answer.header(HttpHeaders.SET_COOKIE, flow.cookie(request, "")).build();
     }
 
     private static String name(List<SignInRules.State> providers, ProviderKind kind) {

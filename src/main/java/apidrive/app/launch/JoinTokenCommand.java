@@ -3,6 +3,7 @@ package apidrive.app.launch;
 import apidrive.app.AdminAccess;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.login.AdminOptions;
+import apidrive.client.login.SessionOptions;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;
@@ -20,6 +21,9 @@ final class JoinTokenCommand {
 
     @Mixin
     private AdminOptions admin;
+
+    @Mixin
+    private SessionOptions session;
 
     /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
@@ -42,7 +46,7 @@ final class JoinTokenCommand {
         CommandLine command = parsed.commandSpec().commandLine();
         boolean isForStorage = parsed.hasMatchedOption(STORAGE);
         try {
-            command.getOut().println(parsed.hasMatchedOption("--server") ? admin.joinToken(isForStorage)
+            command.getOut().println(parsed.hasMatchedOption("--server") ? admin.joinToken(isForStorage, session)
                     : AdminAccess.joinToken(ConfigReader.ofProcess(), isForStorage));
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {

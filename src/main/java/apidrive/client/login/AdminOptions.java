@@ -2,6 +2,7 @@ package apidrive.client.login;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 import apidrive.client.http.NodeQuery;
 import apidrive.common.wire.Document;
@@ -13,10 +14,12 @@ public final class AdminOptions extends ServerOptions {
         return query(timeout).send(method, server().network(path), body);
     }
 
-    /** Creates a join token. Throws a {@link apidrive.client.cli.CommandFailure} on a refusal. */
-    public String joinToken(boolean isForStorage) throws InterruptedException {
+    /** Creates a join token; an account signs in for that. Throws a {@link apidrive.client.cli.CommandFailure}. */
+    public String joinToken(boolean isForStorage, SessionOptions session) throws InterruptedException {
         Document role = new Document().with("Role", isForStorage ? "storage" : "full");
-        return authenticated().send("POST", server().joinTokens(), role).text("Token").orElse("");
+        AtomicReference<Document> answer = new AtomicReference<>();
+        session.run(authenticated(), query -> answer.set(query.send("POST", server().joinTokens(), role)));
+        return answer.get().text("Token").orElse("");
     }
 
     /** Asks the server about the directory. Throws a {@link apidrive.client.cli.CommandFailure}. */

@@ -6,8 +6,10 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import apidrive.client.http.NodeQuery;
+import apidrive.client.http.Refusal;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
+import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,14 +37,20 @@ public final class SessionOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** Runs the action like {@link #run}, but an administrator's token needs no password. */
+    /** Runs the action like {@link #run}, but tries an administrator's token first. */
     public void runForStores(NodeQuery withToken, Action action) throws InterruptedException {
         Document client = withToken.get(withToken.server().api("session"));
         if (client.get("IsAdministrator", Boolean.class).orElse(false)) {
-            action.run(withToken);
-        } else {
-            run(withToken, client, action);
+            try {
+                action.run(withToken);
+                return;
+            } catch (Refusal e) {
+                if (!e.is(Problem.SIGN_IN_AGAIN)) {
+                    throw e;
+                }
+            }
         }
+        run(withToken, client, action);
     }
 
     /** Signs in to the account of a token by password or browser, runs the action, and signs out. A JWT needs none. */

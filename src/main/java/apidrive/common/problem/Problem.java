@@ -27,6 +27,8 @@ public enum Problem {
     OBJECT_LOCKED(403, "Protected by object lock"),
     /** The client must repeat the request with a new code from the authenticator app, or with a recovery code. */
     SECOND_FACTOR(403, "The code of the second factor is missing or wrong"),
+    /** The client must sign in again, or confirm its sign-in, and then repeat the request. */
+    SIGN_IN_AGAIN(403, "This needs a recent sign-in"),
     FOREIGN_NETWORK(403, "Different network"),
     PARTITION_MISMATCH(403, "Different number of partitions"),
     /** The call is not signed by its sender, or not with the shared key of its closed network. */

@@ -31,6 +31,9 @@ public record AccountUpdate(Optional<String> displayName, Optional<Boolean> isAd
     void applyTo(Connection connection, Account account, Audit.Actor actor) throws SQLException {
         boolean isAdministrator = this.isAdministrator.orElse(account.isAdministrator());
         boolean isDisabled = this.isDisabled.orElse(account.isDisabled());
+        if (isAdministrator && !account.isAdministrator()) {
+            RecentSignIn.require(connection, actor);
+        }
         if (account.isGroup() && (isAdministrator || isDisabled)) {
             throw MALFORMED.because("a group can neither be an administrator nor be disabled");
         }

@@ -132,6 +132,9 @@ public final class Accounts {
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
+        if (draft.isAdministrator()) {
+            RecentSignIn.require(connection, actor);
+        }
         Optional<UUID> id = AccountNames.isReserved(name) ? Optional.empty()
                 : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
@@ -211,6 +214,9 @@ public final class Accounts {
             Account account = lock(connection, name);
             if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {
                 return;
+            }
+            if (email.isPresent() && actor.isAdministrator()) {  // other people send their password with it
+                RecentSignIn.require(connection, actor);
             }
             storeEmail(connection, account.id(), email, actor);
             if (email.isEmpty() && account.email().isEmpty()) {

@@ -97,11 +97,6 @@ public final class Audit {
             return AccessCheck.passes(connection, new Identity(name, account, isAdministrator, session, credential));
         }
 
-        /** Whether this is an operator whose token or session only one node knows. */
-        public boolean isLocalOperator() {
-            return name.equals(COMMAND_LINE) && isAdministrator && session.isEmpty() && credential.isEmpty();
-        }
-
         /** A token of the drive can have any name, so the name alone does not tell. */
         private boolean isAnonymous() {
             return name.equals(Subjects.EVERYBODY) && session.isEmpty() && credential.isEmpty();

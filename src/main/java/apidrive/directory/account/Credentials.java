@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -43,9 +44,12 @@ public final class Credentials {
                                               access, folder_space, folder_path, folder_entry)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint) ON CONFLICT (id) DO NOTHING""";
     private static final String SELECT = """
-            SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
+            SELECT id, kind, credential.name, account.name AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
+                   (SELECT COALESCE(maker.name, 'a former administrator')
+                      FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
+                     WHERE credential.account IS NULL AND token = id AND origin.account IS NOT NULL) AS maker,
                    is_device, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND %s
@@ -87,6 +91,20 @@ public final class Credentials {
         return text;
     }
 
+    /**
+     * Stores a credential like {@link #insert}, and records who has made it. Throws like {@link RecentSignIn} if it
+     * administers.
+     */
+    public static TokenText issue(Connection connection, TokenText text, Credential.Draft draft, Audit.Actor actor)
+            throws SQLException {
+        if (draft.administers() && actor.isAdministrator()) {
+            RecentSignIn.require(connection, actor);
+        }
+        insert(connection, text, draft);
+        Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, text.id()), actor);
+        return text;
+    }
+
     /** Creates a credential for the account of a session. Throws UNAUTHENTICATED if the session has just ended. */
     public TokenText create(UUID session, Credential.Draft draft, Audit.Actor actor) {
         return database.inTransaction(connection -> create(connection, session, draft, actor));
@@ -96,9 +114,7 @@ public final class Credentials {
             throws SQLException {
         requireRoom(connection, session, draft.account().orElseThrow());
         Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
-        TokenText token = create(connection, draft);
-        Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, token.id()), actor);
-        return token;
+        return issue(connection, TokenText.random(), draft, actor);
     }
 
     /**
@@ -174,11 +190,18 @@ public final class Credentials {
 
     static Credential credential(ResultSet row) throws SQLException {
         UUID id = row.getObject("id", UUID.class);
-        Identity identity = new Identity(row.getString("holder"),
+        String holder = row.getString("holder");
+        Identity identity = new Identity(holder == null ? actorName(row) : holder,
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
                 Optional.empty(), Optional.of(id), CredentialLimits.read(row));
         return new Credential(id, Credential.Kind.parse(row.getString("kind")).orElseThrow(), row.getString("name"),
                 row.getBoolean("is_device"), identity, Instants.instant(row, "created_at"),
                 Instants.nullable(row, "used_at"), Instants.nullable(row, "ends_at"));
+    }
+
+    /** Returns the name of a token of the drive in logs, such as: ada's token "backup". No account can have it. */
+    private static String actorName(ResultSet row) throws SQLException {
+        return "%s's %s \"%s\"".formatted(Objects.requireNonNullElse(row.getString("maker"), "the operator"),
+                row.getString("kind"), row.getString("name"));
     }
 }

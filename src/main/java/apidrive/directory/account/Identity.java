@@ -12,7 +12,7 @@ import apidrive.directory.right.CredentialLimit;
 /**
  * An authenticated client.
  *
- * @param name    name of the account; without one, name of the node's token or link
+ * @param name    name of the account; without one, the maker and the name of the drive's token or link
  * @param session id of the session, if the client sent a cookie or a JWT
  * @param token   id of the credential, if the client sent a token, an app password or an access key
  * @param limit   the limit of that credential

@@ -32,6 +32,7 @@ public final class SessionExpiry implements Job {
     @Override
     public Duration step(Instant now) {
         new Credentials(database).deleteExpired();
+        new Clients(database).deleteOldWipes();
         new Sessions(database).deleteExpired();
         throttle.deleteOld(now);
         Audit.deleteOld(database);

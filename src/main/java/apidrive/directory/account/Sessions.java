@@ -147,13 +147,17 @@ public final class Sessions {
         Optional<Optional<UUID>> creator = Sql.first(connection, LOCK_TOKEN,
                 row -> Optional.ofNullable(row.getObject(1, UUID.class)), token.id());
         boolean isLink = token.kind() == Credential.Kind.LINK;
-        if (creator.isEmpty() || isLink && !Credentials.consume(connection, token)) {
+        if (creator.isEmpty()) {
             return Optional.empty();
         }
-        Audit.recordSuccess(connection, new Audit.Actor(token.name(), device.client()), "sign-in",
+        String name = token.identity().name();
+        Audit.recordSuccess(connection, new Audit.Actor(name, device.client()), "sign-in",
                 "by " + token.kind().text());
-        Opened session = open(connection, token.name(), null, isLink ? null : token.id(), device).orElseThrow();
+        Opened session = open(connection, name, null, isLink ? null : token.id(), device).orElseThrow();
         Sql.run(connection, SET_CREATOR, creator.get().orElse(null), session.secret().id());
+        if (isLink) {
+            Credentials.consume(connection, token);
+        }
         return Optional.of(session);
     }
 

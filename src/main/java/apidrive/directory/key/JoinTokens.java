@@ -22,6 +22,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
@@ -74,6 +75,7 @@ public final class JoinTokens {
         NodeKey key = NodeKey.generate(new SecureRandom());
         String hash = hash(key.id(), grant());
         return directory.inTransaction(connection -> {
+            RecentSignIn.require(connection, actor);
             Sql.run(connection, DELETE_OLD);
             Origins.Target target = Origins.Target.of(OriginKind.JOIN_TOKEN, UUID.randomUUID());
             Instant endsAt = Sql.first(connection, CREATE, row -> Instants.instant(row, 1), target.id(), hash,

@@ -19,6 +19,7 @@ import apidrive.directory.account.Applications;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Members;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.key.JoinTokens;
 import apidrive.directory.origin.OriginKind;
@@ -46,6 +47,9 @@ public record Removals(Directory directory, Database database, Shares shares, St
             throw FORBIDDEN.because("change this under Security on your account page, or ask an administrator");
         }
         Audit.Actor actor = caller.actor();
+        if (item.kind() == OriginKind.PROVIDER || item.kind() == OriginKind.SECOND_FACTOR) {
+            new RecentSignIn(database).require(actor);  // both change how people sign in
+        }
         Accounts accounts = new Accounts(database);
         String name = item.name().orElse("");
         String space = item.space().orElse("");

@@ -2,6 +2,7 @@ package apidrive.directory.review;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.SIGN_IN_AGAIN;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -76,7 +77,7 @@ public final class Reviews {
 
     /**
      * Removes grants, each in its own transaction. Skips those that are gone, or are in no review of the caller, so
-     * a request can be repeated. Throws MALFORMED for more than {@link #PAGE}.
+     * a request can be repeated. Throws SIGN_IN_AGAIN, and MALFORMED for more than {@link #PAGE}.
      *
      * @return the reason for each grant whose removal was refused, by its number
      */
@@ -91,6 +92,9 @@ public final class Reviews {
                 database.first(FIND, ReviewItem::of, caller.isAdministrator(), reader, reader, number,
                         caller.isAdministrator(), reader).ifPresent(item -> removals.remove(item, caller));
             } catch (ProblemException e) {
+                if (SIGN_IN_AGAIN.matches(e)) {
+                    throw e;
+                }
                 refusals.put(number, e.detail());
             }
         }

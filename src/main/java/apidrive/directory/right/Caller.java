@@ -93,7 +93,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     /**
      * Returns this caller, if it may decide about stores, storage policies and settings of spaces; otherwise throws
      * FORBIDDEN. A stolen credential could move all files to the thief's store. An administrator's token is enough,
-     * because it can reset every password anyway.
+     * because it can read every file anyway.
      */
     public Caller requireSignIn() {
         if (credential.isPresent() && !isAdministrator) {

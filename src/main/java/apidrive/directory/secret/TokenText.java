@@ -24,6 +24,11 @@ public record TokenText(UUID id, String secret) {
         return parts.matches() ? Optional.of(new TokenText(uuid(parts.group(1)), parts.group(2))) : Optional.empty();
     }
 
+    /** Returns the first token in a longer text; empty if there is none. */
+    public static Optional<TokenText> findIn(String text) {
+        return TEXT.matcher(text).results().findFirst().flatMap(found -> parse(found.group()));
+    }
+
     /** Returns the complete token, in the format of {@link #parse}. */
     public String text() {
         return PREFIX + id.toString().replace("-", "") + "_" + secret;

@@ -21,6 +21,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.policy.DrivePolicy;
@@ -213,6 +214,7 @@ public final class Stores implements StoreSecrets {
             throw FORBIDDEN.because("only administrators add storage to this drive; ask one to add it for you, or to "
                     + "allow it on the admin page");
         }
+        RecentSignIn.require(connection, caller.actor());
         return owner;
     }
 

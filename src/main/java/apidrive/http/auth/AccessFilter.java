@@ -8,6 +8,7 @@ import java.util.Optional;
 import apidrive.common.config.PublicAccess;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.right.Caller;
 import apidrive.http.ProblemAnswers;
@@ -27,6 +28,7 @@ import jakarta.servlet.http.HttpServletResponse;
 public final class AccessFilter extends HttpFilter {
     private static final String ADMIN = "apidrive.admin.caller";
     private static final String IDENTITY = "apidrive.admin.identity";
+    private static final String DIRECTORY = "apidrive.admin.directory";
 
     private final transient Authenticator authenticator;
     private final transient DirectoryConnection directory;
@@ -53,11 +55,10 @@ public final class AccessFilter extends HttpFilter {
         return admin(request).actor();
     }
 
-    /** Returns the administrator like {@link #actor}. Throws FORBIDDEN for a token, which must not decide this. */
-    public static Audit.Actor actorWithSession(HttpServletRequest request) {
-        if (identity(request).session().isEmpty()) {
-            throw FORBIDDEN.because("sign in as an administrator for this; a token is not enough");
-        }
+    /** Returns the administrator like {@link #actor}. Throws SIGN_IN_AGAIN without a {@link RecentSignIn}. */
+    public static Audit.Actor recentActor(HttpServletRequest request) {
+        DirectoryConnection directory = (DirectoryConnection) request.getAttribute(DIRECTORY);
+        new RecentSignIn(directory.database()).require(actor(request));
         return actor(request);
     }
 
@@ -90,6 +91,7 @@ public final class AccessFilter extends HttpFilter {
             if (route.has(Route.Flag.DIRECTORY)) {
                 directory.requireUp();
             }
+            request.setAttribute(DIRECTORY, directory);
             request.setAttribute(ADMIN, caller);
             request.setAttribute(IDENTITY, identity);
         } else if (route.callers() == Route.Callers.PUBLIC && route.has(Route.Flag.POST_READS)) {

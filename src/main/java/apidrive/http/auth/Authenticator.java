@@ -17,6 +17,7 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.policy.DrivePolicy;
@@ -116,6 +117,11 @@ public final class Authenticator {
         Identity identity = require(request);
         identity.requireSession();
         return identity;
+    }
+
+    /** {@linkplain RecentSignIn#renew Renews} the sign-in of the client. Throws like {@link #requireSession}. */
+    public void renewSignIn(HttpServletRequest request, Sessions.Opened proof) {
+        new RecentSignIn(directory.database()).renew(require(request).requireSession(), proof);
     }
 
     /**

@@ -8,17 +8,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.api.sync.login.LoginFlow;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.testing.OidcProvider;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebDriverException;
 
 /** An administrator sets single sign-on up, and people use it: a real browser, and a real provider. */
 class SignOnPagesIT {
@@ -113,13 +117,36 @@ class SignOnPagesIT {
         browser.type("name", "research", Keys.ENTER);
         browser.awaitText("join research");
         browser.type("only", Keys.SPACE);
+        TestAccounts.setSignInAge(node, "ada", Duration.ofHours(1));
         browser.type("days", "30", Keys.ENTER);
+        confirmInAnotherTab("2");
+        browser.awaitText("this page is open for another account");
+        browser.assertFitsAndIsAccessible("sign-on-confirm");
+        confirmInAnotherTab("1");
         browser.awaitText("The rules are saved");
         browser.clickOn("details.card > summary");
         browser.assertFitsAndIsAccessible("sign-on-settings");
 
         openAsStranger(node.uri("/account/"));
         assertThat(browser.text()).contains(BUTTON).doesNotContain("password");
+    }
+
+    private void confirmInAnotherTab(String subject) {
+        browser.driver.executeCdpCommand("Storage.clearDataForOrigin",
+                Map.of("origin", provider.issuer(), "storageTypes", "cookies"));
+        String page = browser.driver.getWindowHandle();
+        Set<String> known = browser.driver.getWindowHandles();
+        browser.click(BUTTON);
+        browser.await("a new tab", () -> !known.containsAll(browser.driver.getWindowHandles()));
+        browser.driver.switchTo().window(browser.driver.getWindowHandles().stream()
+                .filter(tab -> !known.contains(tab)).findFirst().orElseThrow());
+        browser.type("login", subject);
+        try {
+            browser.find("[name=login]").sendKeys(Keys.ENTER);
+        } catch (WebDriverException e) {
+            // The tab can close itself before the driver answers. The caller checks the outcome.
+        }
+        browser.driver.switchTo().window(page);
     }
 
     /** Runs a command, allows its request in the browser, and returns its output. */

@@ -234,7 +234,6 @@ class OidcIT {
 
         trip("4").complete().is(403);
         assertThat(admin.json("GET", RULES + "/oidc/people").all("Namesake")).contains("cleo");
-        administrator(node).json("POST", RULES + "/oidc/link", "Subject", "4", "Account", "cleo").is(403);
         admin.ok("POST", RULES + "/oidc/link", "Subject", "4", "Account", "cleo");
 
         TestClient cleo = signIn("4");

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,11 +28,13 @@ import apidrive.directory.Spaces;
 import apidrive.directory.right.Caller;
 import apidrive.piece.SpaceStorage;
 import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +63,11 @@ class StorageIT {
         admin = administrator(node);
         ada = invite(admin, "ada");
         await(() -> assertThat(stores(ada, "ada")).hasSize(1));  // the row of the server
+    }
+
+    @BeforeEach
+    void renewSignIn() {
+        TestAccounts.setSignInAge(node, "ada", Duration.ZERO);
     }
 
     @AfterAll

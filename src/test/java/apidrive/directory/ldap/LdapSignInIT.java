@@ -285,7 +285,6 @@ class LdapSignInIT extends Company {
             assertThat(admin.json("POST", "ldap/test", changed).is(400).text()).contains("enter the bind password");
             assertThat(admin.json("PUT", "ldap", changed).is(400).text()).contains("enter the bind password");
         }
-        administrator(node).json("PUT", "/api/admin/ldap", slapd.settings(base)).is(403);
     }
 
     private Reply test(Object... changes) {

@@ -12,6 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -153,6 +154,7 @@ class RightsTableTest {
             account | GET groups/{name}/members
             session | PUT groups/{name}/members/{member}, DELETE groups/{name}/members/{member}
             session | POST account/devices, POST account/devices/check, POST account/devices/code
+            session | POST account/devices/{id}/wipe, POST account/recent-sign-in, GET account/recent-sign-in
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | POST sign-on/program/check, POST sign-on/program/allow
             session | GET account/review, POST account/review/keep, POST account/review/remove
@@ -310,6 +312,7 @@ class RightsTableTest {
     @ParameterizedTest
     @EnumSource(PublicAccess.class)
     void each_route_admits_exactly_the_clients_of_its_row(PublicAccess access) {
+        TestAccounts.setSignInAge(node, "guest", Duration.ZERO);
         TestClient stranger = TestClient.of(node);
         Map<String, TestClient> clients = Map.of(
                 "nothing" + List.of("", " read", " read write").get(access.ordinal()), stranger,

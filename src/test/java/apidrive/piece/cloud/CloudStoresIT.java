@@ -29,9 +29,11 @@ import apidrive.piece.ByteStore;
 import apidrive.piece.ByteStoreContract;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +56,11 @@ class CloudStoresIT {
         bucket = new TestBucket(node);
         ada = invite(administrator(node), "ada");
         http = new CloudHttp(true, InetAddress::getAllByName, Duration.ofMinutes(1));
+    }
+
+    @BeforeEach
+    void renewSignIn() {
+        TestAccounts.setSignInAge(node, "ada", Duration.ZERO);
     }
 
     @AfterAll

@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -40,6 +41,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +73,11 @@ class DesktopsIT {
         allowStores(node, true);
         administrator = TestAccounts.administrator(node);
         ada = invite(administrator, "ada");
+    }
+
+    @BeforeEach
+    void renewSignIn() {
+        TestAccounts.setSignInAge(node, "ada", Duration.ZERO);
     }
 
     @AfterAll

@@ -10,8 +10,6 @@ import java.util.Optional;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.directory.origin.OriginKind;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.TokenText;
 
 /** Single-use links to the admin page. The token is in the URL fragment, so it stays out of requests and logs. */
@@ -33,8 +31,8 @@ public final class AdminLink {
         Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
                 Optional.of(endsAt));
         Audit.recordSuccess(connection, actor, "create-link", link.name());
-        TokenText token = Credentials.create(connection, link);
-        Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, token.id()), actor);
+        TokenText token = TokenText.random();
+        Credentials.issue(connection, token, link, actor);
         return of(url, token);
     }
 }

@@ -14,8 +14,6 @@ import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.directory.origin.OriginKind;
-import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.TokenText;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
@@ -80,8 +78,7 @@ public final class TokenResource {
         Audit.Actor actor = AccessFilter.actor(request);
         database.run(connection -> {
             Audit.recordSuccess(connection, actor, "create-" + kind, draft.name());
-            Credentials.insert(connection, token, draft);
-            Origins.record(connection, Origins.Target.of(OriginKind.CREDENTIAL, token.id()), actor);
+            Credentials.issue(connection, token, draft, actor);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());
     }

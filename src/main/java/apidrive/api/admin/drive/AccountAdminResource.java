@@ -118,7 +118,7 @@ public final class AccountAdminResource {
     @POST
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @Context HttpServletRequest request) {
-        return describe(name, passwords.links().create(name, AccessFilter.actor(request)));
+        return describe(name, passwords.links().create(name, AccessFilter.recentActor(request)));
     }
 
     @POST
@@ -134,7 +134,7 @@ public final class AccountAdminResource {
     public Document inviteAgain(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body).only("Email", "SendsMail");
         return invite(name, Account.requireEmail(fields.required("Email")), fields.flag("SendsMail").orElse(false),
-                AccessFilter.actor(request));
+                AccessFilter.recentActor(request));
     }
 
     /** Without {@code role}, a new member becomes an editor, and another keeps its role. */

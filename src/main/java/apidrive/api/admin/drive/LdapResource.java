@@ -21,7 +21,7 @@ import apidrive.directory.provider.CheckStep;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 
-/** The settings for LDAP and Active Directory. All but reading them needs a session. */
+/** The settings for LDAP and Active Directory. All but reading them needs a recent sign-in. */
 @Path("/api/admin/ldap")
 @Produces(Format.JSON_TYPE)
 public final class LdapResource {
@@ -39,7 +39,7 @@ public final class LdapResource {
     @PUT
     @Consumes(Format.JSON_TYPE)
     public Document save(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        Audit.Actor actor = AccessFilter.recentActor(request);
         setup.save(settings(body).document(), actor);
         return describe();
     }
@@ -48,7 +48,7 @@ public final class LdapResource {
     @Path("test")
     @Consumes(Format.JSON_TYPE)
     public Document test(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        Audit.Actor actor = AccessFilter.recentActor(request);
         Fields fields = settings(body, "TestName", "TestPassword");
         return CheckStep.report(setup.test(body, fields.text("TestName").filter(Predicate.not(String::isBlank)),
                 fields.text("TestPassword").filter(Predicate.not(String::isEmpty)), actor));
@@ -58,7 +58,7 @@ public final class LdapResource {
     @Path("people")
     @Consumes(Format.JSON_TYPE)
     public Document lookUp(Document body, @Context HttpServletRequest request) {
-        Audit.Actor actor = AccessFilter.actorWithSession(request);
+        Audit.Actor actor = AccessFilter.recentActor(request);
         List<String> names = new Fields(body).only("Names").texts("Names").orElse(List.of());
         return new Document().with("NotFound", setup.lookUp(names, actor));
     }

@@ -40,12 +40,12 @@ public final class SecondFactorAdminResource {
     @Consumes(Format.JSON_TYPE)
     public void require(Document body, @Context HttpServletRequest request) {
         FactorRequirement.parse(new Fields(body).only(REQUIRED_FOR).required(REQUIRED_FOR))
-                .save(directory, AccessFilter.actor(request));
+                .save(directory, AccessFilter.recentActor(request));
     }
 
     @DELETE
     @Path("{name}")
     public void remove(@PathParam("name") String name, @Context HttpServletRequest request) {
-        factors.removeLost(name, AccessFilter.actor(request));
+        factors.removeLost(name, AccessFilter.recentActor(request));
     }
 }

@@ -1,0 +1,47 @@
+// The dialog with a person's devices, keys and sessions, in which an administrator ends one of them.
+
+import { browserName, confirmWipe } from '../../../shared/devices.js';
+import { button, confirmAction, doneButton, openDialog } from '../../../shared/forms.js';
+import * as api from '../../api.js';
+import { el } from '../../dom.js';
+import { ago } from '../../format.js';
+
+const key = (label) => ({ label, verb: 'Revoke', effect: 'Programs that use it are refused from now on.' });
+// In the order of the list.
+const KINDS = {
+  device: { label: 'Device', verb: 'Disconnect', effect: 'It stops syncing. The files that it has stay on it.' },
+  wipe: { label: 'Disconnected, not erased yet', verb: 'Do not erase',
+    effect: 'It stays disconnected, and keeps the files that it has.' },
+  'app-password': key('App password'),
+  'access-key': key('Access key'),
+  token: key('Token'),
+  grant: key('Application'),
+  session: { label: 'Session', verb: 'Sign out', effect: 'It must then sign in again.' },
+};
+
+export async function showClients({ Name, DisplayName }) {
+  const path = `accounts/${Name}/clients`;
+  const first = await api.get(path);
+  const dialog = openDialog(`Devices, keys and sessions of ${DisplayName}`);
+  const refresh = () => api.get(path).then(draw);
+  function draw(clients) {
+    const rows = Object.keys(KINDS).flatMap((kind) => clients.filter(({ Kind }) => Kind === kind))
+      .map((client) => clientRow(client, `${path}/${client.Id}`, refresh));
+    dialog.show(rows.length > 0 ? el('ul', { class: 'invited clients' }, rows)
+      : el('p', {}, 'No device, key or session uses this account.'),
+    el('p', {}, el('a', { href: '../docs/stolen-laptop.html', target: '_blank' }, 'If a laptop was stolen')),
+    doneButton(dialog));
+  }
+  draw(first);
+}
+
+function clientRow({ Kind, Name, Address, UsedAt }, path, refresh) {
+  const { label, verb, effect } = KINDS[Kind];
+  const name = Kind === 'session' ? browserName(Name) : Name;
+  const about = [label, Address, UsedAt ? `last used ${ago(UsedAt)}` : 'never used'].filter(Boolean).join(' · ');
+  const end = () => confirmAction(`${verb} “${name}”?`, effect, verb, () => api.remove(path).then(refresh));
+  const erase = () => confirmWipe(name, () => api.post(`${path}/wipe`).then(refresh));
+  return el('li', {}, el('div', {}, el('bdi', {}, name), el('small', {}, about)),
+    el('div', { class: 'buttons' }, button(verb, end, '', name),
+      Kind === 'device' && UsedAt && button('Disconnect and erase', erase, '', name)));
+}

@@ -1,0 +1,19 @@
+// What the account page and the admin page both say about a person's devices and browsers.
+
+import { confirmAction } from './forms.js';
+
+// The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.
+const BROWSERS = { Edg: 'Edge', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' };
+const SYSTEMS = { Android: 'Android', iPhone: 'iPhone', iPad: 'iPad', Windows: 'Windows', Macintosh: 'macOS',
+  Linux: 'Linux' };
+
+/** A short name for a User-Agent, such as “Firefox on Linux”. */
+export function browserName(agent) {
+  const find = (names) => names[Object.keys(names).find((word) => agent.includes(word))];
+  return [find(BROWSERS), find(SYSTEMS)].filter(Boolean).join(' on ') || agent || 'Unknown program';
+}
+
+/** Asks before `wipe` disconnects the device with this name, and has its app erase the files. */
+export const confirmWipe = (name, wipe) => confirmAction(`Disconnect and erase “${name}”?`,
+  'It loses its access now. The next time that its app is online, the app erases the synced files, including changes '
+  + 'that it has not uploaded. The files on the drive stay.', 'Disconnect and erase', wipe);
