@@ -34,8 +34,6 @@ public final class Departures {
             SELECT key_id IS NOT NULL,
                    EXISTS (SELECT FROM directory.entry WHERE space = own.space AND has_object_lock),
                    (SELECT count(*) FROM directory.share WHERE space = own.space),
-                   (SELECT count(*) FROM directory.share JOIN directory.space USING (space)
-                      JOIN directory.account USING (account) WHERE creator = me.account AND is_group),
                    (SELECT count(*) FROM directory.credential
                      WHERE account = me.account AND kind NOT IN ('password', 'link')),
                    (SELECT count(*) FROM directory.store
@@ -62,13 +60,12 @@ public final class Departures {
      *
      * @param hasFiles      whether the own space or its trash contains anything
      * @param shares        the number of shares in the own space
-     * @param groupShares   the number of shares that the person created in the spaces of groups
      * @param credentials   the number of devices, app passwords, tokens, keys and grants
      * @param stores        the number of stores that the person has added
      * @param lastManagerOf the groups that have no other enabled manager
      * @param lastKeyOf     the groups whose encrypted files no other member can open
      */
-    public record Preview(boolean hasFiles, boolean isEncrypted, boolean hasObjectLock, long shares, long groupShares,
+    public record Preview(boolean hasFiles, boolean isEncrypted, boolean hasObjectLock, long shares,
             long credentials, long stores, boolean isLastAdministrator, List<String> lastManagerOf,
             List<String> lastKeyOf) {
     }
@@ -168,7 +165,7 @@ public final class Departures {
         List<String> lastKeys = AccountKeys.lastKeysOfFiles(connection, person.id()).stream()
                 .filter(space -> !space.equals(person.name())).toList();
         return Sql.first(connection, FACTS, row -> new Preview(hasFiles, row.getBoolean(1), row.getBoolean(2),
-                row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6), row.getBoolean(7),
+                row.getLong(3), row.getLong(4), row.getLong(5), row.getBoolean(6),
                 Sql.list(row, "last_managed", String.class), lastKeys), person.id()).orElseThrow();
     }
 

@@ -35,8 +35,8 @@ final class NewsMail {
         }
         if (!news.stops().isEmpty()) {
             paragraphs.add(lines(news.stops().stream().map(NewsMail::line).toList()));
-            paragraphs.add("A link works again, at the same address, when you take it over:");
-            paragraphs.add(url + "/drive/#shared");
+            paragraphs.add("A link works again, at the same address, when you take it over. The bell lists them:");
+            paragraphs.add(url + "/drive/");
         }
         paragraphs.add("Other people have chosen the names in quotation marks. You can turn these e-mails off here:");
         paragraphs.add(url + "/account/#notifications");

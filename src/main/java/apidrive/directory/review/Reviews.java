@@ -2,6 +2,7 @@ package apidrive.directory.review;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.SIGN_IN_AGAIN;
 
 import java.time.Instant;
@@ -14,7 +15,6 @@ import java.util.UUID;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.right.Caller;
 
@@ -42,6 +42,12 @@ public final class Reviews {
                    LATERAL (%s AND number = newest OFFSET 0) AS item
              ORDER BY newest DESC LIMIT %d""".formatted(ReviewItem.SELECT, PAGE);
     private static final String FIND = ReviewItem.SELECT + "AND number = ? AND (? OR origin.account = ?::uuid)";
+    /** A person who has this name, or else the last deleted one who has made a grant under it. */
+    private static final String PERSON = """
+            SELECT account FROM directory.account WHERE name = lower(?) AND NOT is_group
+             UNION ALL
+            (SELECT account FROM directory.origin WHERE actor = lower(?) AND account IS NOT NULL ORDER BY number DESC)
+             LIMIT 1""";
 
     /**
      * What a review lists.
@@ -107,9 +113,14 @@ public final class Reviews {
                 throw FORBIDDEN.because("only an administrator can review another account");
             }
         } else if (query.account().isPresent() || query.credential().isPresent()) {
-            return query.account().map(name -> new Accounts(database).get(name).id());
+            return query.account().map(this::person);
         }
         return Optional.of(caller.account()
                 .orElseThrow(() -> MALFORMED.because("name the account or the credential to review")));
+    }
+
+    private UUID person(String name) {
+        return database.first(PERSON, row -> row.getObject(1, UUID.class), name, name)
+                .orElseThrow(() -> NOT_FOUND.because("there is no account '" + name + "'"));
     }
 }

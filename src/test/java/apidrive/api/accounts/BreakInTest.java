@@ -137,6 +137,16 @@ class BreakInTest {
     }
 
     @Test
+    void a_deleted_account_can_still_be_reviewed() {
+        createGroup(admin, team, name + ":editor");
+        createLink(ada, team + "/");
+
+        admin.ok("DELETE", ACCOUNTS + name);
+
+        assertThat(removeAll(admin, "?account=" + name)).containsExactly("share");
+    }
+
+    @Test
     void both_logs_record_the_account_and_the_credential() {
         admin.ok("PUT", ACCOUNTS + name, "IsAdministrator", true);
         String secret = credential(ada, "token");

@@ -32,7 +32,7 @@ public final class DepartureResource {
         Departures.Preview preview = departures.preview(name);
         return new Document().with("HasFiles", preview.hasFiles()).with("IsEncrypted", preview.isEncrypted())
                 .with("HasObjectLock", preview.hasObjectLock()).with("Shares", preview.shares())
-                .with("GroupShares", preview.groupShares()).with("Credentials", preview.credentials())
+                .with("Credentials", preview.credentials())
                 .with("Stores", preview.stores()).with("IsLastAdministrator", preview.isLastAdministrator())
                 .with("LastManagerOf", preview.lastManagerOf()).with("LastKeyOf", preview.lastKeyOf());
     }
