@@ -30,11 +30,21 @@ export function ownState(here, node, drain, mostLeft) {
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
       ['Health', here.Health === 0 ? 'good' : `slow or cut off, ${here.Health} of 8`],
       ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
-      ['System', node.System], ...node.Converters.map(converter)]),
+      ['System', node.System], ['File parser', confinement(node.Parser)],
+      ...node.Converters.map((one) => converter(one, node.Parser))]),
   ];
 }
 
-function converter({ Program, DebianPackage, Files, IsInstalled }) {
+function confinement({ IsConfined, Reason }) {
+  return IsConfined ? 'confined: it reads uploads without this server’s keys, data and network'
+    : el('span', {}, el('strong', {}, 'not confined'), ` (${Reason}). A harmful upload could reach the keys. `,
+      el('a', { href: '../docs/previews.html#confine-the-parser' }, 'What to do'));
+}
+
+function converter({ Program, DebianPackage, Files, IsInstalled }, { IsConfined, AllowsUnconfinedConverters }) {
+  if (IsInstalled && !IsConfined && !AllowsUnconfinedConverters) {
+    return [Program, `off: ${Files} get no thumbnails until the parser is confined`];
+  }
   return [Program, IsInstalled ? `installed: ${Files} have thumbnails`
     : `missing: install it for thumbnails of ${Files} (Debian's package ${DebianPackage})`];
 }

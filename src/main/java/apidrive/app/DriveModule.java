@@ -155,7 +155,8 @@ final class DriveModule implements AutoCloseable {
         ThumbnailStore thumbnails = thumbnailStore(database, disk);
         Texts texts = new Texts(parsers, thumbnails);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
-                new ZipDownloads(listing, responder), new Thumbnails(parsers, thumbnails), texts);
+                new ZipDownloads(listing, responder),
+                new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
         this.handlers = List.of(new FilesHandler(files),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));

@@ -6,9 +6,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ProtocolException;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 import apidrive.common.job.Threads;
 import apidrive.common.name.Printable;
+import com.google.common.util.concurrent.Uninterruptibles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +26,7 @@ final class ParserProcess implements AutoCloseable {
     }
 
     private final ParserLimits limits;
-    private final ScratchFolder folder;
+    private final Optional<ScratchFolder> folder;  // a sandbox has its own
     private final Process process;
     private final Watchdog watchdog;
     private final DataInputStream fromChild;
@@ -29,22 +34,23 @@ final class ParserProcess implements AutoCloseable {
     private int files;
 
     /** Starts a process that can run {@code task}, and all tasks in the WAR. */
-    ParserProcess(Class<? extends ParserTask> task, ParserLimits limits) throws IOException {
+    ParserProcess(Class<? extends ParserTask> task, ParserLimits limits, boolean isConfined) throws IOException {
         this.limits = limits;
-        this.folder = ScratchFolder.forProcess();
+        this.folder = isConfined ? Optional.empty() : Optional.of(ScratchFolder.forProcess());
+        // A sandbox ends with the thread that started it, so that thread is the one that watches it.
+        ExecutorService thread = Executors.newSingleThreadExecutor(Threads.named("apidrive-parser-watchdog"));
         try {
-            this.process = ParserCommand.start(task, folder);
-        } catch (IOException e) {
-            folder.close();
-            throw e;
+            this.process = Uninterruptibles.getUninterruptibly(thread.submit(() -> start(task)));
+            this.watchdog = new Watchdog(process, limits);
+            thread.execute(watchdog::watch);
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } finally {
+            thread.execute(() -> folder.ifPresent(ScratchFolder::close));
+            thread.shutdown();
         }
-        this.watchdog = new Watchdog(process, limits);
         this.fromChild = new DataInputStream(process.getInputStream());
         this.toChild = new DataOutputStream(process.getOutputStream());
-        Threads.start("apidrive-parser-watchdog", () -> {
-            watchdog.watch();
-            folder.close();
-        });
     }
 
     /**
@@ -85,7 +91,13 @@ final class ParserProcess implements AutoCloseable {
     public void close() {
         watchdog.kill();
         awaitExit();
-        folder.close();
+        folder.ifPresent(ScratchFolder::close);
+    }
+
+    private Process start(Class<? extends ParserTask> task) throws IOException {
+        ProcessBuilder command =
+                folder.isPresent() ? ParserCommand.unconfined(task, folder.get()) : ParserCommand.confined(task);
+        return command.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     }
 
     private byte[] awaitResult(FileSource file) throws IOException {

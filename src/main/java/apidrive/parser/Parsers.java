@@ -26,18 +26,26 @@ public final class Parsers implements AutoCloseable {
     private static final String TOO_MANY = "too many files are waiting to be read";
 
     private final ParserLimits limits;
+    private final boolean isConfined;
     private final Bulkhead requests = new Bulkhead(PROCESSES_FOR_REQUESTS, TOO_MANY);
     private final Bulkhead jobs = new Bulkhead(PROCESSES_FOR_JOBS, TOO_MANY);
     private final Deque<ParserProcess> idle = new ConcurrentLinkedDeque<>();  // the most recently used first
     private final List<ParserProcess> started = new ArrayList<>();
     private boolean isClosed;
 
+    /** Confines each process in a {@link Sandbox}, if this machine can. */
     public Parsers() {
-        this(ParserLimits.DEFAULT);
+        this(ParserLimits.DEFAULT, Sandbox.failure().isEmpty());
     }
 
-    Parsers(ParserLimits limits) {
+    Parsers(ParserLimits limits, boolean isConfined) {
         this.limits = limits;
+        this.isConfined = isConfined;
+    }
+
+    /** Whether the processes run in a {@link Sandbox}. Otherwise they have all rights of the node's user. */
+    public boolean isConfined() {
+        return isConfined;
     }
 
     /**
@@ -102,7 +110,7 @@ public final class Parsers implements AutoCloseable {
             throw BUSY.because("the node is stopping");
         }
         started.removeIf(process -> !process.isAlive());
-        ParserProcess process = new ParserProcess(task, limits);
+        ParserProcess process = new ParserProcess(task, limits, isConfined);
         started.add(process);
         return process;
     }

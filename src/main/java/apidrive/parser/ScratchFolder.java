@@ -12,7 +12,7 @@ import org.apache.commons.io.FileUtils;
 public record ScratchFolder(Path path) implements AutoCloseable {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
-    /** Creates the temporary folder of a parser process. On Linux it is in memory, not on a disk. */
+    /** Creates the temporary folder of an unconfined parser process. On Linux it is in memory, not on a disk. */
     static ScratchFolder forProcess() throws IOException {
         Path parent = Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
         return new ScratchFolder(Files.createTempDirectory(parent, "apidrive-parser-").toAbsolutePath());

@@ -33,8 +33,7 @@ final class Watchdog {
 
     synchronized void beginFile() {
         deadlineNanos = System.nanoTime() + limits.realTime().toNanos();
-        Duration used = process.info().totalCpuDuration().orElse(Duration.ZERO);
-        maxProcessorTime = Optional.of(used.plus(limits.processorTime()));
+        maxProcessorTime = Optional.of(totalProcessorTime().plus(limits.processorTime()));
     }
 
     synchronized void endFile() {

@@ -12,6 +12,8 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
@@ -30,13 +32,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Unconfined processes, whose ids and folders a test can see. {@link SandboxIT} has the confined ones. */
 class ParsersTest {
     private static final FileSource ONE_BYTE = FileSource.of(new byte[1]);
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofSeconds(2);  // far more processor time than a start takes
     private static final long READ_BYTES = 4 << 20;
 
-    private Parsers parsers = new Parsers(new ParserLimits(LONG, LONG, LONG, READ_BYTES));
+    private Parsers parsers = new Parsers(new ParserLimits(LONG, LONG, LONG, READ_BYTES), false);
 
     /** Does what its argument says. */
     public static final class Obedient implements ParserTask {
@@ -53,6 +56,7 @@ class ParsersTest {
                 case "fill native memory" -> Stream.generate(Deflater::new).limit(8_000).toList().size();
                 case "recurse" -> run(file, argument);
                 case "loop" -> Stream.generate(Math::random).anyMatch(number -> number < 0);
+                case "compute for a second" -> compute(Duration.ofSeconds(1));
                 case "hang" -> new CompletableFuture<>().join();
                 case "long result" -> "x".repeat(MAX_RESULT_BYTES + 1);
                 case "unknown message" -> forge(99, 0);
@@ -61,6 +65,12 @@ class ParsersTest {
                 default -> throw BUSY.because("a program is missing");
             };
             return result.toString().getBytes(UTF_8);
+        }
+
+        private static boolean compute(Duration time) {
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long end = threads.getCurrentThreadCpuTime() + time.toNanos();
+            return Stream.generate(threads::getCurrentThreadCpuTime).anyMatch(now -> now > end);
         }
 
         private static int forge(int message, long offset) throws IOException {
@@ -73,7 +83,7 @@ class ParsersTest {
     /** Prints the folder of its parser process, and dies without any cleanup while that process hangs. */
     public static final class DyingNode {
         public static void main(String[] arguments) throws IOException {
-            Parsers parsers = new Parsers();
+            Parsers parsers = UnconfinedParsers.create();
             System.out.println(new String(parsers.run(Obedient.class, "folder", ONE_BYTE), UTF_8));
             parsers.run(Obedient.class, "ask and hang", new FileSource(1, (from, to) -> {
                 Runtime.getRuntime().halt(0);
@@ -128,14 +138,14 @@ class ParsersTest {
 
     @Test
     void too_much_processor_time_is_the_fault_of_the_file() {
-        parsers = new Parsers(new ParserLimits(SHORT, LONG, LONG, READ_BYTES));
+        parsers = new Parsers(new ParserLimits(SHORT, LONG, LONG, READ_BYTES), false);
 
         assertThatThrownBy(() -> run("loop")).isInstanceOf(UnreadableFile.class);
     }
 
     @Test
     void too_much_real_time_is_a_temporary_failure() {
-        parsers = new Parsers(new ParserLimits(LONG, SHORT, LONG, READ_BYTES));
+        parsers = new Parsers(new ParserLimits(LONG, SHORT, LONG, READ_BYTES), false);
 
         assertThatThrownBy(() -> run("hang")).matches(BUSY::matches);
     }
@@ -164,7 +174,7 @@ class ParsersTest {
 
     @Test
     void an_idle_process_ends() throws Exception {
-        parsers = new Parsers(new ParserLimits(LONG, LONG, Duration.ZERO, READ_BYTES));
+        parsers = new Parsers(new ParserLimits(LONG, LONG, Duration.ZERO, READ_BYTES), false);
         String pid = run("pid");
 
         await().atMost(LONG).until(() -> !isRunning(pid));

@@ -72,7 +72,8 @@ public final class ConfigReader {
         NodeConfig.Directory directory = databases.directory();
         NodeConfig config = new NodeConfig(data, serve, url, publicUrl, values.label(ZONE), postgres, directory,
                 chunks, objects(), protocols.protocols(List.of(url, publicUrl), port), protocols.hifadhi(url, port),
-                access(data), clients(), stores.members(url), network(data, slots), stores.clouds(), settings);
+                access(data), clients(), stores.members(url), network(data, slots), stores.clouds(),
+                values.flag(UNCONFINED_CONVERTERS), settings);
         values.requireValid();
         return config;
     }

@@ -107,6 +107,8 @@ public enum Setting {
     TRANSFER_WAIT("1m", "How long a request waits in a queue before it gets 503, 0s to 1h; "
             + "requests other than transfers wait for at least 5 seconds"),
     UPLOAD_LIFETIME("1d", "How long a resumable upload is kept after its last request, 1s to 366d"),
+    UNCONFINED_CONVERTERS("false", "Whether ffmpeg and heif-convert make thumbnails even where bubblewrap cannot "
+            + "confine them; a flaw in them then gives an uploaded file the drive's keys"),
     CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
     ANONYMOUS_SHARE("10", "Percent of the capacity for all clients that have not signed in, 1 to 100; one address "
             + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "

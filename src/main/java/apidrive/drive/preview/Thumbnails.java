@@ -24,12 +24,15 @@ public final class Thumbnails {
 
     private final Parsers parsers;
     private final ThumbnailStore store;
+    private final boolean mayRunConverters;
     /** Requests wait here rather than for a process, so that they find what earlier ones have stored meanwhile. */
     private final Bulkhead queue = new Bulkhead(Parsers.PROCESSES_FOR_REQUESTS, "too many thumbnails are waiting");
 
-    public Thumbnails(Parsers parsers, ThumbnailStore store) {
+    /** A {@link Converter} runs only in a confined process, unless {@code allowsUnconfinedConverters}. */
+    public Thumbnails(Parsers parsers, ThumbnailStore store, boolean allowsUnconfinedConverters) {
         this.parsers = parsers;
         this.store = store;
+        this.mayRunConverters = parsers.isConfined() || allowsUnconfinedConverters;
     }
 
     /** Whether a file is likely to have a thumbnail, judging by its name, its type and the installed programs. */
@@ -83,7 +86,7 @@ public final class Thumbnails {
     }
 
     /** These refusals are not stored: they cost little, and a missing program can be installed. */
-    private static PictureFormat requireFormat(FileSource source) {
+    private PictureFormat requireFormat(FileSource source) {
         byte[] head = source.ranges().read(0, Math.min(source.size(), PictureFormat.HEAD_BYTES));
         PictureFormat format = PictureFormat.detect(head).orElseThrow(() -> UNSUPPORTED_MEDIA_TYPE.because(
                 "This file is not a picture, PDF or video in a format that the server knows"));
@@ -91,6 +94,10 @@ public final class Thumbnails {
             Converter missing = format.converter().orElseThrow();
             throw UNSUPPORTED_MEDIA_TYPE.because("The server needs the program " + missing.program() + " to show "
                     + missing.files());
+        }
+        if (format.converter().isPresent() && !mayRunConverters) {
+            throw UNSUPPORTED_MEDIA_TYPE.because("The server needs a sandbox to show "
+                    + format.converter().get().files());
         }
         return format;
     }

@@ -1,13 +1,12 @@
 package apidrive.parser.picture;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import apidrive.common.os.OperatingSystem;
+import apidrive.parser.Sandbox;
 import com.google.common.base.Suppliers;
 
 /** An optional program that turns a file into a picture. */
@@ -42,14 +41,12 @@ public enum Converter {
         return files;
     }
 
-    /** Where the program is on the node's {@code PATH}; empty if it is not installed. */
+    /** Where the program is on the node's {@code PATH}; empty unless a parser process can see it there. */
     public Optional<Path> path() {
         return path.get();
     }
 
     private Optional<Path> search() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> new File(folder, OperatingSystem.executable(program)))
-                .filter(file -> file.isAbsolute() && file.isFile() && file.canExecute()).map(File::toPath).findFirst();
+        return OperatingSystem.findProgram(program).filter(Sandbox::shows).findFirst();
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Chunk;
+import apidrive.parser.Sandbox;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,11 +113,13 @@ class AdminPageIT {
     }
 
     @Test
-    void says_which_programs_make_thumbnails() {
+    void says_whether_the_parser_is_confined_and_which_programs_run() {
+        boolean isConfined = Sandbox.failure().isEmpty();
         browser.show("servers");
 
         browser.awaitText("heif-convert");
-        browser.awaitText("videos have thumbnails");
+        browser.awaitText(isConfined ? "confined: it reads" : "not confined");
+        browser.awaitText(isConfined ? "videos have thumbnails" : "videos get no thumbnails");
         browser.screenshot("admin-converters");
     }
 

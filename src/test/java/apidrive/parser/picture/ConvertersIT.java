@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 
 import apidrive.drive.Pictures;
 import apidrive.parser.FileSource;
+import apidrive.parser.ParserTask;
 import apidrive.parser.Parsers;
+import apidrive.parser.UnconfinedParsers;
 import apidrive.parser.UnreadableFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -28,6 +33,14 @@ class ConvertersIT {
 
     @TempDir
     private Path folder;
+
+    /** Runs its argument like a converter. */
+    public static final class Script implements ParserTask {
+        @Override
+        public byte[] run(SeekableByteChannel file, String script) throws IOException {
+            return new ConverterProgram("/bin/sh").run(List.of("-c", script), InputStream.nullInputStream());
+        }
+    }
 
     @AfterAll
     static void stop() {
@@ -68,20 +81,21 @@ class ConvertersIT {
                 .formatted(folder.resolve("secret.ts").toUri());
         String asVideo = ThumbnailTask.argument(PictureFormat.OTHER_VIDEO, 96);
 
-        assertThatThrownBy(() -> PARSERS.run(ThumbnailTask.class, asVideo, FileSource.of(playlist.getBytes(UTF_8))))
-                .isInstanceOf(UnreadableFile.class);
+        try (Parsers unconfined = UnconfinedParsers.create()) {  // a sandbox would hide the file
+            FileSource file = FileSource.of(playlist.getBytes(UTF_8));
+            assertThatThrownBy(() -> unconfined.run(ThumbnailTask.class, asVideo, file))
+                    .isInstanceOf(UnreadableFile.class);
+        }
     }
 
     @Test
     void a_program_has_a_low_priority_and_the_file_is_blamed_if_it_hangs() throws IOException {
-        Path niceness = folder.resolve("niceness");
-        Path program = Files.writeString(folder.resolve("hang"), "#!/bin/sh\nnice > " + niceness + "\nsleep 300\n");
-        assertThat(program.toFile().setExecutable(true)).isTrue();
-
-        assertThatThrownBy(() -> PARSERS.run(ThumbnailTask.class, PictureFormat.OTHER_VIDEO + " 96 " + program,
-                FileSource.of(new byte[1]))).isInstanceOf(UnreadableFile.class);
-
-        assertThat(Files.readString(niceness).strip()).asInt().isGreaterThanOrEqualTo(10);
+        FileSource file = FileSource.of(new byte[1]);
+        try (Parsers parsers = new Parsers()) {
+            assertThat(new String(parsers.run(Script.class, "nice", file), UTF_8).strip()).asInt()
+                    .isGreaterThanOrEqualTo(10);
+            assertThatThrownBy(() -> parsers.run(Script.class, "sleep 300", file)).isInstanceOf(UnreadableFile.class);
+        }
     }
 
     /** Runs a command whose last word names the file that it makes. */

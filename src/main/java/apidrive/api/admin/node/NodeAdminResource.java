@@ -18,6 +18,7 @@ import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.connection.TomcatSettings;
+import apidrive.parser.Sandbox;
 import apidrive.parser.picture.Converter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -61,6 +62,9 @@ public final class NodeAdminResource {
                 .with("Java", System.getProperty("java.vendor") + " " + System.getProperty("java.version"))
                 .with("System", System.getProperty("os.name") + " " + System.getProperty("os.version") + ", "
                         + Runtime.getRuntime().availableProcessors() + " processors")
+                .with("Parser", new Document().with("IsConfined", Sandbox.failure().isEmpty())
+                        .with("Reason", Sandbox.failure().orElse(""))
+                        .with("AllowsUnconfinedConverters", config.allowsUnconfinedConverters()))
                 .with("Converters", Arrays.stream(Converter.values()).map(converter -> new Document()
                         .with("Program", converter.program()).with("DebianPackage", converter.debianPackage())
                         .with("Files", converter.files()).with("IsInstalled", converter.path().isPresent())).toList());
