@@ -24,8 +24,8 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
 
     /** Returns the warnings, the gravest first. */
     public List<Document> warnings() {
-        return Stream.of(accessLog(), address(), connector()).flatMap(Optional::stream).map(Warning::toDocument)
-                .toList();
+        return Stream.of(accessLog(), address(), plainHttp(), connector()).flatMap(Optional::stream)
+                .map(Warning::toDocument).toList();
     }
 
     private Optional<Warning> accessLog() {
@@ -37,7 +37,7 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
 
     private Optional<Warning> address() {
         URI url = config.publicUrl();
-        Setting setting = config.settings().text(Setting.PUBLIC_URL).isEmpty() ? Setting.URL : Setting.PUBLIC_URL;
+        Setting setting = urlSetting();
         boolean isMissing = tomcat.isPresent() && config.settings().text(setting).isEmpty();
         boolean isOnlyLocal = IS_LOOPBACK.test(url.getHost()) && !IS_LOOPBACK.test(host);
         if (!isMissing && !isOnlyLocal && url.getRawPath().endsWith(contextPath)) {
@@ -46,6 +46,21 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
         return Optional.of(new Warning("url", "wrong address in links", "Links and invitations begin with " + url,
                 "Other people cannot open them. Set " + setting.environmentKey() + " to the address of the drive"
                 + (contextPath.isEmpty() ? "" : ", including " + contextPath) + ", and restart this server."));
+    }
+
+    private Optional<Warning> plainHttp() {
+        URI url = config.publicUrl();
+        boolean isOneMachine = IS_LOOPBACK.test(url.getHost()) && IS_LOOPBACK.test(host);
+        if (isOneMachine || "https".equalsIgnoreCase(url.getScheme())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Warning("plain-http", "no HTTPS", "People sign in over plain HTTP",
+                "Others on the network can read their passwords and files. Turn on HTTPS here or in a proxy, set "
+                + urlSetting().environmentKey() + " to the https address, and restart this server."));
+    }
+
+    private Setting urlSetting() {
+        return config.settings().text(Setting.PUBLIC_URL).isEmpty() ? Setting.URL : Setting.PUBLIC_URL;
     }
 
     private Optional<Warning> connector() {

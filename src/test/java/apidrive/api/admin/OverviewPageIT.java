@@ -51,12 +51,14 @@ class OverviewPageIT {
     }
 
     @Test
-    void warns_of_local_links_when_opened_by_another_name() {
+    void warns_of_local_links_and_plain_http_when_opened_by_another_name() {
         String link = node.uri("/admin/#" + linkToken(node)).toString();
         try {
             browser.driver.get(link.replaceFirst("//[^:]+", "//drive-test"));
             browser.awaitView("overview");
             browser.awaitText("Set APIDRIVE_URL");
+            browser.awaitText("plain HTTP");
+            browser.screenshot("admin-plain-http");
         } finally {
             browser.signIn(node);
         }

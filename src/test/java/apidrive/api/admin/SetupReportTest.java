@@ -32,8 +32,16 @@ class SetupReportTest {
 
     @Test
     void warns_of_local_links_when_called_by_another_name() {
-        assertThat(warnings(config("", ""), "drive.example", "", SERVE)).containsExactly("url");
-        assertThat(warnings(config("http://127.0.0.1", ""), "192.0.2.1", "", TOMCAT)).containsExactly("url");
+        assertThat(warnings(config("", ""), "drive.example", "", SERVE)).containsExactly("url", "plain-http");
+        assertThat(warnings(config("http://127.0.0.1", ""), "192.0.2.1", "", TOMCAT))
+                .containsExactly("url", "plain-http");
+    }
+
+    @Test
+    void warns_of_plain_http_unless_people_get_an_https_address() {
+        assertThat(warnings(config("http://a:8080", ""), "a", "", SERVE)).containsExactly("plain-http");
+        assertThat(warnings(config("http://a:8080", ""), "localhost", "", SERVE)).containsExactly("plain-http");
+        assertThat(warnings(config("http://a:8080", "https://drive.example"), "a", "", SERVE)).isEmpty();
     }
 
     @Test
