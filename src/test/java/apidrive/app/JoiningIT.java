@@ -1,5 +1,8 @@
 package apidrive.app;
 
+import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.removeInReview;
 import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,6 +30,7 @@ import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
@@ -98,6 +102,26 @@ class JoiningIT {
         seed.directory().execute("DELETE FROM directory.join_token");
         assertThatThrownBy(() -> redeem(expired, nodeKey())).hasMessageContaining("is unknown");
         assertThat(JoinToken.parse(expired.substring(0, expired.length() - 4))).isEmpty();
+    }
+
+    @Test
+    void the_token_of_a_locked_administrator_is_refused_after_the_review() {
+        String token = appoint(admin, "robbed").ok("POST", "join-tokens", "Role", "full").text("Token").orElseThrow();
+
+        lock(admin, "robbed");
+        removeInReview(admin, "account=robbed&kind=join-token");
+
+        assertThatThrownBy(() -> redeem(token, nodeKey())).hasMessageContaining("is unknown");
+    }
+
+    @Thorough
+    @Test
+    void an_administrator_gets_no_token_if_the_operator_has_turned_that_off() {
+        try (TestNode node = TestNode.start(Map.of("network-key-file", TestNode.NETWORK_KEY_FILE.toString(),
+                "remote-join-tokens", "false"))) {
+            assertThat(appoint(adminSession(node), "fay").json("POST", "join-tokens", "Role", "full").is(403).text())
+                    .contains("apidrive join-token");
+        }
     }
 
     @Test

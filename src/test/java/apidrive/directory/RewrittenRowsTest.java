@@ -3,18 +3,13 @@ package apidrive.directory;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.IntStream;
 
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Members;
 import apidrive.directory.move.CrossSpaceMove;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import apidrive.directory.right.Subjects;
 import apidrive.directory.share.Shares;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,17 +53,6 @@ class RewrittenRowsTest extends RowsOnly {
                 .forEach(number -> shares.createLink(grant(0), Optional.empty(), Optional.empty(), ada));
 
         assertThat(bytesOfMove("ada/f/0", "ada/f/1")).isGreaterThan(100 * RowUsage.ROW_BYTES);
-    }
-
-    @Test
-    void a_new_member_costs_a_row_for_each_share_of_its_group() {
-        UUID team = new Accounts(runner)
-                .create(new Accounts.Draft("team", Optional.empty(), true, false, Optional.empty()), ADMIN).id();
-        IntStream.range(0, FILES).forEach(number -> shares.create(grant(number), Subjects.account(team), ada));
-
-        long bytes = runner.autocommit(connection -> Members.writtenBytes(connection, List.of(team, team)));
-
-        assertThat(bytes).isEqualTo(2 * FILES * RowUsage.ROW_BYTES);
     }
 
     private long bytesOfMove(String from, String to) {

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 public abstract class RowsOnly {
     protected static final Audit.Actor ADMIN = new Audit.Actor("test", null);
     protected static final Duration WINDOW = Duration.ofDays(2);
-    protected static final Caller ADMINISTRATOR =
+    public static final Caller ADMINISTRATOR =
             new Caller("test", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
 
     protected final TestDatabase database = TestDatabase.migrated();

@@ -38,7 +38,6 @@ import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.move.CrossSpaceMove;
-import apidrive.directory.origin.Suspension;
 import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.MasterKey;
@@ -126,16 +125,6 @@ final class SpaceWithStores implements AutoCloseable {
         UUID id = UUID.randomUUID();
         stores.add(new FaultyStore(id, LocalStores.open(database, id)));
         tables.stores().saveServer(id, "http://server", "", false);
-    }
-
-    /** Suspends a store, as the reset of the account that added it does. */
-    void suspend(FaultyStore store) {
-        database.execute("""
-                INSERT INTO directory.origin (kind, target, account, actor, credential_kind, credential_name, client,
-                                              needs_review)
-                VALUES ('store', '%s', '%s', 'ada', 'password', 'password', '127.0.0.1', false)"""
-                .formatted(store.id, account));
-        runner.run(connection -> Suspension.ofAccount(connection, account, false));
     }
 
     void remove(FaultyStore store) {

@@ -62,6 +62,6 @@ class StorageStatusTest {
 
     private static StorageReport report(long chunkBytes, long waitingBytes, Layout... layouts) {
         return new StorageReport(List.of(), List.of(layouts), chunkBytes, chunkBytes, 0, layouts.length, waitingBytes,
-                0, 0, 0, 0, false, Optional.empty());
+                0, 0, 0, 0, Optional.empty());
     }
 }

@@ -67,6 +67,6 @@ class StoreChoiceTest {
     private static Store store(String zone, boolean isDraining, StoreUsage usage,
             Optional<Store.Failure> failure) {
         return new Store(new StoreAddress(UUID.randomUUID(), StoreKind.MEMBER, Map.of()), Optional.empty(), "store",
-                zone, isDraining, false, usage, failure, Store.Recheck.NONE);
+                zone, isDraining, usage, failure, Store.Recheck.NONE);
     }
 }

@@ -1,6 +1,9 @@
 package apidrive.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
@@ -38,13 +41,31 @@ public final class TestAccounts {
     }
 
     /** Like {@link #invite}, for a person who is an administrator from the start. */
-    public static TestClient appoint(TestClient sponsor, String name) {
-        return follow(sponsor.ok("POST", "/api/admin/accounts", "Name", name, "IsAdministrator", true), sponsor);
+    public static TestClient appoint(TestClient administrator, String name) {
+        return follow(administrator.ok("POST", "/api/admin/accounts", "Name", name, "IsAdministrator", true),
+                administrator);
     }
 
     /** Resets an account with a password link; returns a client with the new session of its owner. */
     public static TestClient reset(TestClient administrator, String name) {
         return follow(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"), administrator);
+    }
+
+    /** Locks an account: disables it, and ends its password, sessions and credentials. */
+    public static void lock(TestClient administrator, String name) {
+        administrator.post("/api/admin/accounts/" + name + "/lock").is(204);
+    }
+
+    /** Enables a locked or disabled account. */
+    public static void unlock(TestClient administrator, String name) {
+        administrator.ok("PUT", "/api/admin/accounts/" + name, "IsDisabled", false);
+    }
+
+    /** Removes all that the review lists for {@code query}, such as {@code account=ada&kind=share}. */
+    public static void removeInReview(TestClient reviewer, String query) {
+        List<String> ids = reviewer.json("GET", "/api/drive/review?" + query).is(200).all("Entries.Id");
+        assertThat(ids).as(query).isNotEmpty();
+        assertThat(reviewer.ok("POST", "/api/drive/review/remove", "Ids", ids).get("Failed")).contains(List.of());
     }
 
     private static TestClient follow(Document link, TestClient sender) {

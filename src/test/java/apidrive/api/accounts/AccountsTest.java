@@ -17,12 +17,16 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.config.KeyFile;
+import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
@@ -211,9 +215,9 @@ class AccountsTest {
     }
 
     @Test
-    void only_the_newest_reset_link_works_and_it_locks_an_intruder_out() {
-        TestClient intruder = invite(admin, "ray");
-        TestClient program = stranger.bearer(credential(intruder, "token"));
+    void only_the_newest_reset_link_works_and_it_ends_sessions_but_no_token() {
+        TestClient browser = invite(admin, "ray");
+        TestClient program = stranger.bearer(credential(browser, "token"));
         String expired = resetLink("ray");
         node.database().execute("UPDATE directory.credential SET ends_at = now() WHERE name = 'ray'");
         assertThat(useLink(expired, PASSWORD)).isEqualTo(401);
@@ -222,8 +226,31 @@ class AccountsTest {
 
         assertThat(useLink(older, "a new password")).isEqualTo(401);
         assertThat(useLink(newest, "a new password")).isEqualTo(200);
-        assertThat(List.of(account(intruder), account(program), signIn(stranger, "ray", PASSWORD).status()))
-                .containsOnly(401);
+        assertThat(List.of(account(browser), signIn(stranger, "ray", PASSWORD).status())).containsOnly(401);
+        assertThat(account(program)).isEqualTo(200);
+    }
+
+    @Test
+    void a_thief_who_knows_the_password_cannot_block_sign_ins_from_two_addresses() {
+        LoginThrottle throttle = new LoginThrottle(new Database(node.directory().runner()), node::now);
+
+        for (String address : List.of("192.0.2.1/32", "192.0.2.2/32")) {
+            IntStream.rangeClosed(1, 62).forEach(number ->
+                    throttle.attempt("account", address, () -> Optional.of(number).filter(n -> n % 5 == 0)));
+        }
+
+        assertThat(throttle.attempt("account", "192.0.2.3/32", () -> Optional.of("owner"))).isPresent();
+    }
+
+    @Test
+    void a_rename_puts_no_id_of_a_session_into_the_dumps() {
+        TestClient person = invite(admin, "renamer");
+        person.write(FILES + "renamer/draft", "text");
+
+        person.post(FILES + "renamer/draft?move=final").is(200);
+
+        assertThat(node.directory().number(
+                "SELECT count(*) FROM directory.place JOIN directory.session ON id = renamed_by")).isZero();
     }
 
     @Test

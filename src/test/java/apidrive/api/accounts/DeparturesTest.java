@@ -22,13 +22,10 @@ import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.EncryptedForm;
 import apidrive.testing.Reply;
-import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Tom leaves, and Ada stays. */
@@ -68,10 +65,10 @@ class DeparturesTest {
         String own = createLink(tom.browser(), tom.name() + "/work/");
         String ofGroup = createLink(tom.browser(), team + "/logo");
         share(tom.browser(), tom.name() + "/work/", "With", colleague.name());
-        assertThat(admin.read(departure(tom.name()))).contains("\"Shares\":2", "\"GroupShares\":1",
+        assertThat(admin.read(departure(tom.name()))).contains("\"Shares\":2",
                 "\"Credentials\":1", "\"LastManagerOf\":[\"" + team + "\"]");
 
-        leave("Files", "hand-over", "Successor", ada.name()).is(200);
+        leave("Files", "hand-over", "Successor", ada.name(), "Links", linkIds()).is(200);
 
         TestClient heir = ada.browser();
         assertThat(List.of(heir.read(files + "work/plan?version=1"), stranger.read(own + "/plan"),
@@ -81,8 +78,7 @@ class DeparturesTest {
                 + entries(heir.ok("GET", files + "?trash")).get(0).get("Number", Object.class).orElseThrow());
         assertThat(heir.read(files + "old")).isEqualTo("deleted");
         assertThat(heir.read(files + "?activity")).contains("\"write\"");
-        assertThat(heir.read("/api/drive/shares")).contains("\"Path\":\"work/\",\"Kind\":\"link\"")
-                .doesNotContain(own);
+        assertThat(heir.read("/api/drive/shares")).contains("\"Path\":\"work/\",\"Kind\":\"link\"");
         assertThat(ada.list("", "oc:permissions")).containsEntry(tom.name() + " (group)/", "RGCK");
         assertThat(List.of(tom.browser(), tom.client())).allMatch(one -> one.get(files + "old").status() == 401);
         assertThat(listed(tom).get("IsGroup", Boolean.class)).contains(true);
@@ -130,51 +126,47 @@ class DeparturesTest {
         admin.ok("PUT", "/api/admin/accounts/" + tom.name(), "IsDisabled", false);
         tom.client().get(files + "plan").is(401);
         leave("Files", "keep").is(200);
-        leave("Files", "hand-over", "Successor", ada.name()).is(200);
+        leave("Files", "hand-over", "Successor", ada.name(), "Links", linkIds()).is(200);
         assertThat(stranger.read(link)).isEqualTo("text");
     }
 
     @Test
-    void the_links_of_a_distrusted_person_wait_for_a_review() {
+    void links_that_are_not_handed_over_stop_until_a_manager_takes_them() {
         createGroup(admin, team, tom.name() + ":editor", ada.name() + ":manager");
         List<String> links = Stream.of(tom.name(), team).map(space -> {
             tom.browser().write(FILES + space + "/plan", "text");
             return createLink(tom.browser(), space + "/plan");
         }).toList();
+        List<String> ids = linkIds();
 
-        leave("Files", "hand-over", "Successor", ada.name(), "IsDistrusted", true).is(200);
+        leave("Files", "hand-over", "Successor", ada.name()).is(200);
 
         assertThat(links).allMatch(link -> stranger.get(link).status() == 404);
-        ada.browser().ok("POST", "/api/drive/account/review/keep", "IsAll", true, "KeepsUrls", true);
+        ada.browser().ok("POST", "/api/drive/shares/hand-over", "Ids", ids);
         assertThat(links).allMatch(link -> stranger.get(link).status() == 200);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void the_appointees_of_a_robbed_leaver_are_suspended_then_or_later(boolean isDistrusted) {
-        admin.ok("PUT", "/api/admin/accounts/" + tom.name(), "IsAdministrator", true);
-        tom.browser().ok("PUT", "/api/admin/accounts/" + ada.name(), "IsAdministrator", true);
-        tom.browser().write(files + "plan", "text");
+    @Test
+    void without_a_successor_the_chosen_links_pass_to_their_group() {
+        createGroup(admin, team, tom.name() + ":editor", ada.name() + ":manager");
+        String chosen = createLink(tom.browser(), team + "/");
+        List<String> ids = linkIds();
+        String other = createLink(tom.browser(), team + "/");
 
-        leave("Files", "hand-over", "Successor", ada.name(), "IsDistrusted", isDistrusted).is(200);
+        leave("Files", "keep", "Links", ids).is(200);
 
-        if (!isDistrusted) {
-            ada.browser().get("/api/admin/accounts").is(200);
-            admin.ok("POST", "/api/admin/accounts/" + tom.name() + "/password-link?lockOut=true");
-        }
-        ada.browser().get("/api/admin/accounts").is(403);
+        stranger.get(chosen).is(200);
+        stranger.get(other).is(404);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void only_a_distrusted_leaver_loses_the_accounts_that_they_have_reset(boolean isDistrusted) {
+    @Test
+    void an_administrator_whom_the_leaver_has_appointed_stays() {
         admin.ok("PUT", "/api/admin/accounts/" + tom.name(), "IsAdministrator", true);
-        admin.ok("PUT", "/api/admin/accounts/" + ada.name(), "IsAdministrator", true);  // the last cannot leave
-        TestClient taken = TestAccounts.reset(tom.browser(), ada.name());
+        tom.browser().ok("PUT", "/api/admin/accounts/" + ada.name(), "IsAdministrator", true);
 
-        leave("Files", "hand-over", "Successor", ada.name(), "IsDistrusted", isDistrusted).is(200);
+        leave("Files", "hand-over", "Successor", ada.name()).is(200);
 
-        taken.get("/api/drive/account").is(isDistrusted ? 401 : 200);
+        ada.browser().get("/api/admin/accounts").is(200);
     }
 
     @Test
@@ -244,6 +236,10 @@ class DeparturesTest {
 
     private Reply leave(Object... members) {
         return admin.json("POST", departure(tom.name()), members);
+    }
+
+    private List<String> linkIds() {
+        return admin.json("GET", "/api/drive/shares/links?owner=" + tom.name()).is(200).all("Entries.Id");
     }
 
     private static Document listed(SyncApp person) {

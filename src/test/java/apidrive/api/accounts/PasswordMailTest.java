@@ -3,6 +3,7 @@ package apidrive.api.accounts;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.removeInReview;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Invitations and forgotten passwords, with a real mail server. */
 class PasswordMailTest {
@@ -57,13 +56,12 @@ class PasswordMailTest {
     }
 
     @Test
-    void an_invited_person_keeps_the_address_and_has_nothing_to_review() {
+    void an_invited_person_signs_in_with_the_address() {
         Document invited = admin.ok("POST", ACCOUNTS, "Name", "Maria", "Email", "Maria@Example.org",
                 "SendsMail", true);
 
         assertThat(invited.text("SentTo")).hasValue("maria@example.org");
-        Reply accepted = use(mailedToken("maria@example.org"), PASSWORD, null);
-        assertThat(accepted.ok().number("ToReview")).hasValue(0);
+        use(mailedToken("maria@example.org"), PASSWORD, null).is(200);
         stranger.ok("POST", "/api/drive/session", "Name", "maria@example.org", "Password", PASSWORD);
         admin.json("POST", ACCOUNTS + "/maria/invitation", "Email", "maria@example.org").is(400);
     }
@@ -99,15 +97,15 @@ class PasswordMailTest {
     }
 
     @Test
-    void locking_an_administrator_ends_a_password_that_came_through_an_address_that_it_has_set() {
+    void removing_an_address_in_the_review_ends_the_link_that_was_mailed_to_it() {
         person("colleague");
-        appoint(admin, "locked").ok("PUT", ACCOUNTS + "/colleague", "Email", "takeover@example.org");
-        forget(stranger, "takeover@example.org").is(204);
-        TestClient taken = stranger.session(use(mailedToken("takeover@example.org"), NEW, null));
+        appoint(admin, "robbed").ok("PUT", ACCOUNTS + "/colleague", "Email", "intruder@example.org");
+        forget(stranger, "intruder@example.org").is(204);
+        String token = mailedToken("intruder@example.org");
 
-        admin.ok("POST", ACCOUNTS + "/locked/password-link?lockOut=true");
+        removeInReview(admin, "account=robbed&kind=email");
 
-        taken.get("/api/drive/account").is(401);
+        use(token, NEW, null).is(401);
     }
 
     @Test
@@ -142,41 +140,6 @@ class PasswordMailTest {
         eve.ok("PUT", "/api/drive/account/email", "Email", "eve@home.example", "Password", PASSWORD);
 
         assertThat(eve.ok("GET", "/api/drive/account").text("Email")).hasValue("eve@home.example");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"29, false", "31, true"})
-    void a_mailed_link_proves_only_an_address_that_is_30_days_old(int days, boolean staysActive) {
-        String address = "changed" + days + "@example.org";
-        person("gus" + days).ok("PUT", "/api/drive/account/email", "Email", address, "Password", PASSWORD);
-        node.directory().update("UPDATE directory.origin SET created_at = created_at - ? * interval '1 day' "
-                + "WHERE actor = ?", days, "gus" + days);
-        forget(stranger, address).is(204);
-
-        TestClient owner = stranger.session(use(mailedToken(address), NEW, null));
-
-        assertThat(owner.ok("GET", "/api/drive/account").text("Email").isPresent()).isEqualTo(staysActive);
-        stranger.ok("POST", "/api/drive/session", "Name", address, "Password", NEW);
-    }
-
-    @Test
-    void a_mailed_link_proves_no_address_of_an_account_that_was_created_again() {
-        person("hal");
-        admin.delete(ACCOUNTS + "/hal").is(204);
-
-        TestClient owner = person("hal");
-
-        assertThat(owner.ok("GET", "/api/drive/account").text("Email")).isEmpty();
-    }
-
-    @Test
-    void only_an_administrator_gives_a_suspended_address_to_another_account() {
-        person("ida").ok("PUT", "/api/drive/account/email", "Email", "ida@home.example", "Password", PASSWORD);
-        use(tokenOf(admin.ok("POST", ACCOUNTS + "/ida/password-link")), NEW, null).is(200);
-
-        person("joe").json("PUT", "/api/drive/account/email", "Email", "ida@home.example", "Password", PASSWORD)
-                .is(409);
-        admin.ok("PUT", ACCOUNTS + "/joe", "Email", "ida@home.example");
     }
 
     @Test

@@ -4,7 +4,10 @@ import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.removeInReview;
 import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestAccounts.unlock;
 import static apidrive.testing.TestFactor.ROUTE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -179,18 +182,20 @@ class SecondFactorTest {
     }
 
     @Test
-    void the_factor_of_an_intruder_does_not_survive_a_reset() {
-        TestClient intruder = invite(admin, "gil");
+    void the_factor_outlasts_a_new_password_and_a_lock_until_the_review_removes_it() {
+        TestFactor factor = TestFactor.setUp(node, invite(admin, "gil"));
         String link = tokenOf(admin.ok("POST", "/api/admin/accounts/gil/password-link"));
-        TestFactor.setUp(node, intruder);
+        assertThat(useLink(link, PASSWORD).problem()).isEqualTo("second-factor");
+        stranger.ok("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD,
+                "Code", factor.nextCode());
 
-        TestClient owner = stranger.session(useLink(link, PASSWORD));
+        lock(admin, "gil");
+        unlock(admin, "gil");
 
-        assertThat(owner.ok("GET", ROUTE).get("CreatedAt")).isEmpty();
-        TestFactor.setUp(node, owner);
-        admin.ok("POST", "/api/admin/accounts/gil/password-link?lockOut=true");
-        assertThat(node.directory().texts("SELECT name FROM directory.second_factor JOIN directory.account "
-                + "USING (account)")).doesNotContain("gil");
+        String next = tokenOf(admin.ok("POST", "/api/admin/accounts/gil/password-link"));
+        assertThat(useLink(next, PASSWORD).problem()).isEqualTo("second-factor");
+        removeInReview(admin, "account=gil&kind=second-factor");
+        useLink(next, PASSWORD).is(200);
     }
 
     @Test

@@ -10,10 +10,14 @@ import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -22,8 +26,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,6 +69,34 @@ class LinksTest {
     }
 
     @Test
+    void a_token_of_the_drive_cannot_read_the_links_of_other_tokens() {
+        invite(admin, "sue");
+        String link = createLink(admin, "sue/");
+
+        assertThat(administrator(node).read("/api/drive/shares")).contains("\"sue\"").doesNotContain(link);
+    }
+
+    @Thorough
+    @Test
+    void a_download_does_not_wait_for_the_locked_row_of_its_link() throws SQLException {
+        TestClient owner = invite(admin, "locked-link");
+        owner.write(FILES + "locked-link/file", "text");
+        String plain = createLink(owner, "locked-link/file");
+        String limited = createLink(owner, "locked-link/file", "MaxDownloads", 1);
+
+        try (Connection slow = node.directory().owner().getConnection()) {
+            slow.setAutoCommit(false);
+            Sql.run(slow, "SELECT FROM directory.share FOR UPDATE");
+
+            assertTimeoutPreemptively(Duration.ofSeconds(40), () -> {
+                stranger.get(plain).is(200);
+                stranger.get(limited).is(503);
+            });
+        }
+        stranger.get(limited).is(200);
+    }
+
+    @Test
     void a_change_that_loses_every_race_is_told_to_try_again() {
         TestClient rae = invite(admin, "rae");
         node.database().execute("""
@@ -77,7 +111,7 @@ class LinksTest {
     }
 
     @Test
-    void a_link_follows_its_file_and_is_suspended_while_it_is_trashed() {
+    void a_link_follows_its_file_and_stops_while_it_is_trashed() {
         ada.write(FILES + "ada/follow/a", "old");
         ada.write(FILES + "ada/follow/a", "new");
         String link = createLink(ada, "ada/follow/a");
@@ -263,7 +297,7 @@ class LinksTest {
     }
 
     @Test
-    void a_former_member_leaves_links_to_the_group_and_keeps_no_share() {
+    void a_former_member_keeps_no_working_link_and_no_share() {
         TestClient ben = invite(admin, "ben");
         admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
         admin.ok("PUT", "/api/admin/accounts/team/members/ada");
@@ -278,6 +312,6 @@ class LinksTest {
 
         assertThat(ben.status("GET", FILES + "team/")).isEqualTo(404);
         assertThat(ben.read("/api/drive/shares")).doesNotContain(ofBen);
-        assertThat(List.of(stranger.status("GET", ofAda), stranger.status("GET", ofBen))).containsOnly(200);
+        assertThat(List.of(stranger.status("GET", ofAda), stranger.status("GET", ofBen))).containsExactly(200, 404);
     }
 }

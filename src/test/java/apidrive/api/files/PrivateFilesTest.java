@@ -160,8 +160,7 @@ class PrivateFilesTest {
         assertThat(node.directory().number("SELECT count(DISTINCT content) FROM directory.content "
                 + "JOIN directory.space USING (space) WHERE name IN ('mia', 'band')")).isEqualTo(2);
         assertThat(mia.read("/api/drive/changes/band?cursor=" + cursor)).contains("\"move\"", "songs/");
-        assertThat(node.directory().texts("SELECT actor FROM directory.origin JOIN directory.space USING (space) "
-                + "WHERE name = 'band' AND kind = 'share'")).containsExactly("mia");
+        assertThat(mia.get("/api/drive/review?kind=share").all("Entries.Space")).containsExactly("band");
     }
 
     @Test

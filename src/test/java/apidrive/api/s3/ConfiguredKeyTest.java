@@ -1,7 +1,7 @@
 package apidrive.api.s3;
 
 import static apidrive.testing.TestAccounts.administrator;
-import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.lock;
 import static apidrive.testing.TestAccounts.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,31 +44,18 @@ class ConfiguredKeyTest {
     }
 
     @Test
-    void survives_the_first_password_of_its_account_but_no_reset() {
+    void survives_new_passwords_of_its_account_but_no_lock() {
         try (TestNode node = TestNode.start(settings("first-secret")); S3Client s3 = client(node, "first-secret")) {
             s3.putObject(r -> r.bucket("logs").key("a").acl("public-read"), RequestBody.fromString("one"));
+            TestClient operator = administrator(node);
 
-            setPassword(node);
+            reset(operator, "s3");
+            reset(operator, "s3");
             assertThat(s3.listBuckets().buckets()).hasSize(2);
             assertThat(TestClient.of(node).status("GET", "/s3/logs/a")).isEqualTo(200);
 
-            setPassword(node);
+            lock(operator, "s3");
             assertThatThrownBy(s3::listBuckets).hasMessageContaining("Status Code: 403");
-            assertThat(TestClient.of(node).status("GET", "/s3/logs/a")).isEqualTo(403);
-        }
-    }
-
-    @Test
-    void survives_the_lock_out_of_an_administrator_which_ends_a_password_that_they_could_have_chosen() {
-        try (TestNode node = TestNode.start(settings("first-secret")); S3Client s3 = client(node, "first-secret")) {
-            s3.listBuckets();
-            TestClient operator = administrator(node);
-            TestClient taken = reset(appoint(operator, "robbed"), "s3");
-
-            operator.ok("POST", "/api/admin/accounts/robbed/password-link?lockOut=true");
-
-            taken.get("/api/drive/account").is(401);
-            assertThat(s3.listBuckets().buckets()).hasSize(2);
         }
     }
 
@@ -83,12 +70,6 @@ class ConfiguredKeyTest {
             assertThat(s3.listBuckets().owner().id()).isEqualTo("s3");
             assertThat(TestClient.of(node).status("PUT", "/api/drive/files/public/a")).isEqualTo(201);
         }
-    }
-
-    private static void setPassword(TestNode node) {
-        String link = administrator(node).ok("POST", "/api/admin/accounts/s3/password-link").text("Url").orElseThrow();
-        TestClient.of(node).ok("POST", "/api/drive/password-link", "Token", link.split("#")[1], "Password",
-                "correct horse battery");
     }
 
     private static Map<String, String> settings(String secret) {

@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import static apidrive.testing.TestAccounts.removeInReview;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -144,21 +145,19 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void the_rules_of_a_suspended_key_wait_for_a_review() {
+    void the_rules_of_a_revoked_key_stay_until_the_review_removes_them() {
         try (TestS3 thief = TestS3.on(node, "lifecycle-victim")) {
             TestClient victim = thief.person();
             thief.client().createBucket(create -> create.bucket(bucket));
             thief.client().putObject(put -> put.bucket(bucket).key("a"), RequestBody.empty());
             set(thief.client(), rule("wipe").expiration(when -> when.days(1)).build());
 
-            victim.ok("DELETE", "/api/drive/account/credentials/" + thief.key().accessKeyId() + "?suspend=true");
+            victim.ok("DELETE", "/api/drive/account/credentials/" + thief.key().accessKeyId());
 
             try (S3Client key = thief.limitedClient()) {
-                assertFails("NoSuchLifecycleConfiguration", () -> rules(key));
-                assertThat(victim.documented().get("/api/drive/account/review").text())
-                        .contains("\"lifecycle\"", bucket, "\"Days\":1");
-                victim.ok("POST", "/api/drive/account/review/keep", "IsAll", true);
                 assertThat(rules(key)).hasSize(1);
+                removeInReview(victim, "kind=lifecycle&credential=" + thief.key().accessKeyId());
+                assertFails("NoSuchLifecycleConfiguration", () -> rules(key));
             }
         }
     }

@@ -3,7 +3,7 @@ package apidrive.api.s3;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.jwt;
-import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestAccounts.removeInReview;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -20,7 +20,6 @@ import java.util.UUID;
 
 import apidrive.common.text.Formats;
 import apidrive.testing.Reply;
-import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import com.google.common.hash.Hashing;
 import org.junit.jupiter.api.AfterAll;
@@ -90,22 +89,16 @@ class ObjectLockTest {
     }
 
     @Test
-    void a_reset_shows_a_changed_default_retention_and_leaves_it_in_force() {
+    void the_review_shows_a_default_retention_and_removes_it() {
         try (TestS3 robbed = TestS3.on(account.node(), "robbed")) {
             robbed.client().createBucket(r -> r.bucket(bucket).objectLockEnabledForBucket(true));
             setDefault(robbed.client(), 300);
+            assertThat(robbed.person().read("/api/drive/review")).contains("\"object-lock\"", bucket, "\"Days\":300");
 
-            String link = tokenOf(admin.ok("POST", "/api/admin/accounts/robbed/password-link"));
-            TestClient anonymous = TestClient.of(account.node());
-            TestClient owner = anonymous.session(anonymous.json("POST", "/api/drive/password-link", "Token", link,
-                    "Password", TestAccounts.PASSWORD));
+            removeInReview(robbed.person(), "kind=object-lock");
 
-            assertThat(owner.read("/api/drive/account/review"))
-                    .contains("\"object-lock\"", bucket, "\"Days\":300", "\"IsSuspended\":false");
-            owner.ok("POST", "/api/drive/account/review/remove", "IsAll", true);
-            assertThat(owner.read("/api/drive/account/review")).contains("\"Days\":300");
-            owner.ok("POST", "/api/drive/account/review/keep", "IsAll", true);
-            assertThat(owner.read("/api/drive/account/review")).doesNotContain(bucket);
+            assertThat(robbed.client().getObjectLockConfiguration(r -> r.bucket(bucket)).objectLockConfiguration()
+                    .rule()).isNull();
         }
     }
 

@@ -2,7 +2,8 @@ package apidrive.api.s3;
 
 import static apidrive.directory.access.AccessControls.ENFORCED;
 import static apidrive.testing.TestAccounts.administrator;
-import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.removeInReview;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,6 @@ import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.xml.XmlElement;
-import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -377,7 +377,7 @@ class PublicBucketsTest {
     }
 
     @Test
-    void a_reset_suspends_what_the_key_of_a_group_opened_although_a_colleague_added_to_it() {
+    void the_review_closes_what_the_key_of_a_group_opened_although_a_colleague_added_to_it() {
         try (TestS3 robbed = TestS3.on(node, "robbed-publisher")) {
             createGroup("publishers", "publisher", "robbed-publisher");
             bucket = "of-publishers";
@@ -387,41 +387,18 @@ class PublicBucketsTest {
             put(colleague, "secret", "old");
             stolen.putObjectAcl(put -> put.bucket(bucket).key("secret").acl("public-read"));
             colleague.putBucketAcl(put -> put.bucket(bucket).acl("public-read"));
+            lock(admin, "robbed-publisher");
             anonymous.get("/s3/of-publishers/secret").is(200);
 
-            TestClient person = reset("robbed-publisher");
+            removeInReview(admin, "account=robbed-publisher&kind=share");
 
             anonymous.get("/s3/of-publishers/secret").is(403);
-            assertRefused("AccessDenied", () -> colleague.putBucketAcl(put -> put.bucket(bucket).acl("public-read")));
-            person.ok("POST", "/api/drive/account/review/keep", "IsAll", true);
-            anonymous.get("/s3/of-publishers/secret").is(200);
             Stream.of(stolen, colleague).forEach(S3Client::close);
         }
     }
 
     @Test
-    void a_reset_suspends_the_bucket_of_a_colleague_in_which_a_folder_was_moved_to_an_open_path() {
-        try (TestS3 robbed = TestS3.on(node, "robbed-mover")) {
-            createGroup("movers", "publisher", "robbed-mover");
-            bucket = "of-movers";
-            try (S3Client colleague = s3.limitedClient("Space", "movers")) {
-                colleague.createBucket(create -> create.bucket(bucket));
-                put(colleague, "wages/list", "secret");
-                colleague.putBucketPolicy(put -> put.bucket(bucket).policy("""
-                        {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
-                         "Action": "s3:GetObject", "Resource": "arn:aws:s3:::of-movers/www/*"}]}"""));
-            }
-            robbed.person().post("/api/drive/files/movers/of-movers/wages/?move=of-movers/www/wages/").is(200);
-            anonymous.get("/s3/of-movers/www/wages/list").is(200);
-
-            reset("robbed-mover");
-
-            anonymous.get("/s3/of-movers/www/wages/list").is(403);
-        }
-    }
-
-    @Test
-    void a_reset_suspends_the_buckets_whose_policy_or_acl_a_stolen_key_has_unblocked() {
+    void the_review_closes_the_buckets_whose_policy_or_acl_a_stolen_key_has_unblocked() {
         try (TestS3 robbed = TestS3.on(node, "robbed-blocker")) {
             createGroup("blockers", "publisher", "robbed-blocker");
             S3Client stolen = robbed.limitedClient("Space", "blockers");
@@ -447,7 +424,7 @@ class PublicBucketsTest {
             stolen.deleteBucketOwnershipControls(delete -> delete.bucket("was-enforced"));
             stolen.putPublicAccessBlock(put -> put.bucket("is-tightened")
                     .publicAccessBlockConfiguration(block -> block.blockPublicPolicy(true)));
-            reset("robbed-blocker");
+            removeInReview(admin, "account=robbed-blocker&kind=share");
 
             assertThat(buckets.stream().map(name -> anonymous.get("/s3/" + name + "/a").status()))
                     .containsExactly(403, 403, 403, 200);
@@ -475,13 +452,6 @@ class PublicBucketsTest {
                 .acl("public-read"), RequestBody.fromString("a")).sdkHttpResponse().statusCode())).containsOnly(200);
 
         assertThat(TestClient.concurrently(8, number -> anonymous.get("k" + number).status())).containsOnly(200);
-    }
-
-    /** Resets the password of an account, and returns its new session. */
-    private TestClient reset(String account) {
-        String link = tokenOf(admin.ok("POST", "/api/admin/accounts/" + account + "/password-link"));
-        return anonymous.session(anonymous.json("POST", "/api/drive/password-link", "Token", link,
-                "Password", TestAccounts.PASSWORD));
     }
 
     private static void createGroup(String name, String... members) {

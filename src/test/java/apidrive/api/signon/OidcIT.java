@@ -4,6 +4,8 @@ import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.unlock;
 import static apidrive.testing.TestAdmin.linkToken;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
@@ -118,8 +120,10 @@ class OidcIT {
         assertThat(admin.json("GET", "/api/admin/accounts").all("Provider")).contains("Example");
         provider.put("11", "jan");
         signIn("11").get(FILES + "support/manual").is(404);
+        stranger.get(link).is(404);
 
-        admin.ok("POST", "/api/admin/accounts/jan/departure", "Files", "hand-over", "Successor", "kim");
+        admin.ok("POST", "/api/admin/accounts/jan/departure", "Files", "hand-over", "Successor", "kim",
+                "Links", admin.get("/api/drive/shares/links?owner=jan").all("Entries.Id"));
 
         jan.get("/api/drive/account").is(401);
         assertThat(kim.read(FILES + "jan/notes")).isEqualTo("own");
@@ -324,37 +328,19 @@ class OidcIT {
     }
 
     @Test
-    void a_person_without_a_password_ends_everything_after_a_new_sign_in() {
-        invite(admin, "hal");
+    void a_locked_person_signs_in_again_only_after_the_unlocking() {
         provider.put("9", "hal");
-        trip("9").complete().is(403);
-        admin.ok("POST", RULES + "/oidc/link", "Subject", "9", "Account", "hal");
         TestClient thief = signIn("9");
         thief.put(FILES + "hal/a", "hello").is(201);
-        String link = createLink(thief, "hal/a");
         TestClient program = stranger.basic(credential(thief, "app-password"));
-        node.directory().execute("UPDATE directory.session SET created_at = created_at - interval '6 minutes'");
-        thief.json("POST", SIGN_ON + "/reset").is(403);
-        allowedProgram(thief).json("POST", SIGN_ON + "/reset").is(403);
 
-        String cookie = signIn("9").json("POST", SIGN_ON + "/reset").is(204).cookie();
+        lock(admin, "hal");
 
+        trip("9").complete().is(403);
+        unlock(admin, "hal");
+        assertThat(signIn("9").read(FILES + "hal/a")).isEqualTo("hello");
         thief.get("/api/drive/account").is(401);
         assertThat(program.status("GET", "/api/drive/account")).isIn(401, 429);
-        assertThat(stranger.status("GET", link)).isIn(403, 404, 410);
-        assertThat(stranger.with("Cookie", cookie).get("/api/drive/session").one("ToReview")).isEqualTo("1");
-        assertThat(signIn("9").read(FILES + "hal/a")).isEqualTo("hello");
-    }
-
-    @Test
-    void a_code_from_before_a_reset_opens_no_session() {
-        provider.put("robbed", "robbed");
-        Trip thief = trip("robbed");
-
-        signIn("robbed").json("POST", SIGN_ON + "/reset").is(204);
-
-        assertThat(thief.complete().is(403).text()).contains("was reset");
-        trip("robbed").complete().is(204);
     }
 
     @Test

@@ -16,16 +16,13 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import apidrive.common.batch.FixedClient;
-import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.EncryptedSpaces;
 import apidrive.directory.FilePath;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.legacy.HifadhiInstances;
-import apidrive.directory.origin.Reviews;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.JwtSigner;
@@ -248,50 +245,6 @@ class AccountRowsTest {
 
         assertThat(IntStream.of(1_000, 1_001).mapToObj(n -> instances.save("" + n, "other", new Document())))
                 .containsExactly(true, false);
-    }
-
-    @Thorough
-    @Test
-    void keeping_very_many_suspended_things_delays_the_next_review() {
-        database.execute("""
-                INSERT INTO directory.origin (kind, target, account, actor, credential_kind, credential_name, client,
-                                              needs_review)
-                SELECT 'encryption-key', account, account, name, 'password', 'password', '127.0.0.1', true
-                  FROM directory.account, generate_series(1, 32000)""");
-        Reviews reviews = new Reviews(runner, null);
-        Audit.Actor actor = new Audit.Actor("ada", CLIENT, Optional.of(ada), Optional.of(signIn()), Optional.empty(),
-                false);
-        Runnable keepAll = () -> new FixedClient(CLIENT, "").serve(() -> {
-            reviews.keep(Optional.empty(), true, actor);
-            return null;
-        });
-
-        keepAll.run();
-
-        assertThatThrownBy(keepAll::run).matches(Problem.BUSY::matches);
-    }
-
-    @Test
-    void revoking_many_accounts_in_one_transaction_takes_a_limited_number_of_locks() {
-        List<UUID> many = runner.rows("""
-                WITH added AS (
-                    INSERT INTO directory.account (name, display_name, is_group, is_administrator)
-                    SELECT 'n' || number, 'n', false, false FROM generate_series(1, 500) AS number RETURNING *)
-                INSERT INTO directory.space (name, account) SELECT name, account FROM added RETURNING account""",
-                row -> row.getObject(1, UUID.class));
-
-        assertThat(countLocks(many)).isEqualTo(400);
-        assertThat(countLocks(List.of(ada))).isOne();
-    }
-
-    private int countLocks(List<UUID> revoked) {
-        return runner.inTransaction(connection -> {
-            for (UUID account : revoked) {
-                Spaces.lockForRevocation(connection, account);
-            }
-            return Sql.rows(connection, "SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND locktype = 'advisory'",
-                    row -> true).size();
-        });
     }
 
     private UUID signIn() {

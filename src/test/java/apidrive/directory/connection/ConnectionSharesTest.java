@@ -2,7 +2,6 @@ package apidrive.directory.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,7 +11,6 @@ import java.util.function.Supplier;
 
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FixedClient;
-import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database.Workload;
 import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.Test;
@@ -54,20 +52,6 @@ class ConnectionSharesTest {
         })).join();
 
         assertThat(order).containsExactly("holder", "step");
-    }
-
-    @Test
-    void a_wait_without_a_timeout_can_end_with_a_cancellation() {
-        FixedClient flood = new FixedClient("b", "");
-        flood.cancel(Problem.REQUEST_TIMEOUT.because("others are waiting"));
-        Supplier<String> revocation = () -> flood.serve(() ->
-                Client.callWith(Client.Wait.UNTIL_CANCELLED, () -> limit(() -> true).run(() -> "revoked")));
-
-        run(() -> true, () -> {
-            assertThat(CompletableFuture.supplyAsync(revocation)).failsWithin(Duration.ofSeconds(30))
-                    .withThrowableThat().havingCause().matches(Problem.BUSY::matches);
-            return "holder";
-        });
     }
 
     private String run(BooleanSupplier isUp, Supplier<String> work) {

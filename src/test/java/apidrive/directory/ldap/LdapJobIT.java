@@ -3,7 +3,6 @@ package apidrive.directory.ldap;
 import static apidrive.testing.TestAccounts.appPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -141,8 +140,7 @@ class LdapJobIT extends Company {
         browser("stays");
         Provider provider = new Providers(database, masterKey).find(ProviderKind.LDAP).orElseThrow();
         List.of("gone0", "gone1", "gone2", "gone3").forEach(name -> new ProviderAccounts(database).admit(provider,
-                new Person(provider.issuer(), name, name, Optional.empty(), Optional.empty(), Set.of()), null,
-                Instant.now()));
+                new Person(provider.issuer(), name, name, Optional.empty(), Optional.empty(), Set.of()), null));
 
         assertThat(runJob().text("Problem")).get().asString().contains("gone0, gone1, gone2, gone3");
         assertThat(account("gone3").isDisabled()).isFalse();

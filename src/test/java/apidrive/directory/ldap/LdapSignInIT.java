@@ -5,12 +5,15 @@ import static apidrive.testing.Slapd.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.removeInReview;
+import static apidrive.testing.TestAccounts.unlock;
 import static apidrive.testing.TestFactor.ROUTE;
+import static apidrive.testing.TestFiles.createLink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -146,14 +149,17 @@ class LdapSignInIT extends Company {
     }
 
     @Test
-    void locking_an_account_ends_its_access_and_gives_no_link() {
+    void locking_an_account_ends_its_access_although_the_server_lists_it() {
         slapd.person(base, "joan");
         save();
         TestClient joan = browser("joan");
         TestClient app = joan.signedOut().basic(appPassword(joan));
 
-        assertThat(admin.ok("POST", "accounts/joan/password-link?lockOut=true").get("Url")).isEmpty();
+        lock(admin, "joan");
+        runJob();
 
+        assertThat(signIn("joan", PASSWORD).status()).isIn(401, 403);
+        unlock(admin, "joan");
         joan.get("/api/drive/account").is(401);
         app.get("/api/drive/account").is(401);
         signIn("joan", PASSWORD).is(200);
@@ -178,44 +184,42 @@ class LdapSignInIT extends Company {
     }
 
     @Test
-    void the_reset_of_an_administrator_suspends_the_server_that_they_have_set() {
+    void the_review_turns_off_a_server_until_it_is_saved_again() {
         TestClient intruder = invite(admin, "lena");
         admin.ok("PUT", "accounts/lena", "IsAdministrator", true);
         slapd.group(base, "admins", slapd.person(base, "mallory"));
         intruder.json("PUT", "/api/admin/ldap", slapd.settings(base, "AdministratorGroup", "admins")).ok();
         TestClient mallory = browser("mallory");
 
-        admin.ok("POST", "accounts/lena/password-link?lockOut=true");
+        lock(admin, "lena");
+        signIn("mallory", PASSWORD).is(200);
+        removeInReview(admin, "account=lena");
 
         mallory.get("/api/drive/account").is(401);
-        signIn("mallory", PASSWORD).is(401);
         assertThat(account("mallory").isAdministrator()).isFalse();
-
-        String token = TestAccounts.tokenOf(admin.ok("POST", "accounts/mallory/password-link"));
-        mallory.signedOut().ok("POST", "/api/drive/password-link", "Token", token, "Password", NEW_PASSWORD);
+        unlock(admin, "mallory");
+        signIn("mallory", PASSWORD).is(401);
         save();
-        runJob();
-        signIn("mallory", NEW_PASSWORD).is(401);
         signIn("mallory", PASSWORD).is(200);
     }
 
     @Test
-    void the_reset_of_an_administrator_ends_what_came_through_their_address() {
-        TestClient intruder = invite(admin, "olga");
-        admin.ok("PUT", "accounts/olga", "IsAdministrator", true);
-        slapd.person(base, "paul");
-        save();
-        TestClient stranger = TestClient.of(node);
-        TestClient earlier = stranger.basic(appPassword(browser("paul")));
-        intruder.json("PUT", "/api/admin/ldap",
-                slapd.settings(base, "Url", slapd.tlsUrl(), "CaCertificate", slapd.certificate())).ok();
-        TestClient stolen = stranger.basic(appPassword(browser("paul")));
-        intruder.json("PUT", "/api/admin/ldap", slapd.settings(base)).ok();
+    void links_stop_while_the_server_has_removed_their_owner() {
+        String olga = slapd.person(base, "olga");
+        String press = slapd.group(base, "press", olga, slapd.person(base, "paul"));
+        save("PeopleFilter", "(&(objectClass=inetOrgPerson)(!(title=left)))");
+        List<String> links = List.of(createLink(browser("olga"), "olga/"), createLink(browser("olga"), "press/"),
+                createLink(browser("paul"), "press/"));
 
-        admin.ok("POST", "accounts/olga/password-link?lockOut=true");
+        slapd.modify(press, "delete", "member", olga);
+        assertThat(statusesAfterJob(links)).containsExactly(200, 404, 200);
 
-        earlier.get("/api/drive/account").is(200);
-        stolen.get("/api/drive/account").is(401);
+        slapd.modify(press, "add", "member", olga);
+        slapd.modify(olga, "add", "title", "left");
+        assertThat(statusesAfterJob(links)).containsExactly(404, 404, 200);
+
+        slapd.modify(olga, "delete", "title", "left");
+        assertThat(statusesAfterJob(links)).containsOnly(200);
     }
 
     @Test
@@ -225,7 +229,7 @@ class LdapSignInIT extends Company {
         LdapSignIn source = new LdapSignIn(database, new Providers(database, masterKey), node::now);
         slapd.signal("STOP");
         CompletableFuture<?>[] attempts = IntStream.range(0, 13).mapToObj(any -> CompletableFuture.supplyAsync(
-                () -> source.verify("nora", "wrong", null, Instant.now()), task -> new Thread(task).start()))
+                () -> source.verify("nora", "wrong", null), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new);
         try {
             assertThatThrownBy(CompletableFuture.anyOf(attempts)::join).cause().matches(Problem.BUSY::matches);
@@ -294,5 +298,10 @@ class LdapSignInIT extends Company {
     private String lastStep(Object... changes) {
         List<?> steps = test(changes).ok().get("Steps", List.class).orElseThrow();
         return String.join(" ", ((Document) steps.get(steps.size() - 1)).members().values().toArray(String[]::new));
+    }
+
+    private static List<Integer> statusesAfterJob(List<String> links) {
+        runJob();
+        return links.stream().map(link -> TestClient.of(node).status("GET", link)).toList();
     }
 }

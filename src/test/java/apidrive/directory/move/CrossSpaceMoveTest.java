@@ -1,6 +1,5 @@
 package apidrive.directory.move;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
@@ -10,29 +9,25 @@ import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.FixedClient;
-import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Accounts;
-import apidrive.directory.origin.Suspension;
+import apidrive.directory.account.Members;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;
-import apidrive.testing.TestThreads;
-import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,25 +68,6 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         assertThat(sizes(ada, "ada/f/a")).containsExactly(500L);
         assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
-    }
-
-    @Thorough
-    @Test
-    void a_slow_move_gives_way_when_an_account_of_its_spaces_is_locked() {
-        put(ada, "ada/a", 1);
-        CompletableFuture<Void> hasLocks = new CompletableFuture<>();
-        CompletableFuture<Void> slow = CompletableFuture.runAsync(() ->
-                directory.transfer(path("ada/a"), path("bob/a"), ADMINISTRATOR, (source, target) -> {
-                    new CrossSpaceMove(path("ada/a"), path("bob/a"), NONE, false).run(source, target);
-                    hasLocks.complete(null);
-                    Sql.run(source.connection(), "SELECT pg_sleep(40)");
-                }), task -> Threads.start("mover", task));
-        CompletableFuture.anyOf(hasLocks, slow).join();
-
-        new Accounts(runner).distrust("ada", true, ADMIN);
-
-        assertThatThrownBy(slow::join).cause().matches(BUSY::matches).hasMessageContaining("nothing was changed");
-        assertThat(sizes(ADMINISTRATOR, "ada/a")).containsExactly(1L);
     }
 
     @Test
@@ -169,47 +145,6 @@ class CrossSpaceMoveTest extends RowsOnly {
     }
 
     @Test
-    void a_move_locks_the_creators_of_shares_last_and_a_reset_before_that_still_ends_them() {
-        shareWithStolenToken();
-        AtomicReference<CompletableFuture<Void>> move = new AtomicReference<>();
-
-        runner.run(connection -> {
-            Sql.run(connection, "SELECT FROM directory.account WHERE name = 'ada' FOR NO KEY UPDATE");
-            if (move.get() == null) {  // either side may lose the deadlock, and run again
-                move.set(CompletableFuture.runAsync(() -> move(ADMINISTRATOR, "ada/f/", "bob/f/"),
-                        task -> Threads.start("move", task)));
-                await().until(() -> !TestThreads.in("MovedShares.lockAccounts").isEmpty());
-                assertThat(database.texts("SELECT id::text FROM directory.share FOR UPDATE SKIP LOCKED")).isEmpty();
-            }
-            Suspension.ofAccount(connection, ada.account().orElseThrow(), false);
-        });
-        move.get().join();
-
-        assertThat(database.texts("SELECT may_read::text FROM directory.share NATURAL JOIN directory.right"))
-                .doesNotContain("true");
-    }
-
-    @Test
-    void a_reset_during_the_move_suspends_the_share_in_its_new_space() {
-        shareWithStolenToken();
-        CompletableFuture<Void> moved = new CompletableFuture<>();
-        CompletableFuture<Void> reset = moved.thenRunAsync(() -> runner.run(connection -> {
-            Sql.run(connection, "SELECT FROM directory.account WHERE name = 'ada' FOR NO KEY UPDATE");
-            Suspension.ofAccount(connection, ada.account().orElseThrow(), false);
-        }), task -> Threads.start("reset", task));
-
-        directory.transfer(path("ada/f/"), path("bob/f/"), ADMINISTRATOR, (source, target) -> {
-            new CrossSpaceMove(path("ada/f/"), path("bob/f/"), NONE, false).run(source, target);
-            moved.complete(null);
-            await().until(() -> database.lockWaiters() > 0);
-        });
-        reset.join();
-
-        assertThat(database.texts("SELECT may_read::text FROM directory.share NATURAL JOIN directory.right"))
-                .containsExactly("false");
-    }
-
-    @Test
     void a_folder_that_has_changed_elsewhere_returns_with_its_ids() {
         Stream.of("same", "edited", "deleted", "one", "other", "g/lifted")
                 .forEach(name -> put(ada, "ada/f/" + name, 1));
@@ -265,7 +200,23 @@ class CrossSpaceMoveTest extends RowsOnly {
     }
 
     @Test
-    void shares_survive_if_the_mover_may_share_in_the_target() {
+    void a_share_keeps_its_owner_if_that_may_share_in_the_target() {
+        new Accounts(runner).create(new Accounts.Draft("team", Optional.empty(), true, false, Optional.empty()),
+                ADMIN);
+        new Members(runner).add("team", "ada", ADMIN);
+        put(ada, "ada/f/a", 1);
+        share(ada, "ada/f/a", bob);
+
+        move(ADMINISTRATOR, "ada/f/a", "team/a");
+
+        assertThat(sizes(bob, "team/a")).containsExactly(1L);
+        assertThat(database.texts(SHARES)).containsExactly("team by ada");
+        trash.restore("ada", items(ada).get(0).number(), ada);
+        assertThatThrownBy(() -> sizes(bob, "ada/f/a")).matches(FILE_NOT_FOUND::matches);
+    }
+
+    @Test
+    void a_recipient_takes_no_share_of_the_owner_into_its_own_space() {
         Caller cy = person("cy");
         put(ada, "ada/f/a", 1);
         share(ada, "ada/f/", bob);
@@ -273,14 +224,12 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         move(bob, "ada/f/a", "bob/a");
 
-        assertThat(sizes(cy, "bob/a")).containsExactly(1L);
-        assertThat(database.texts(SHARES)).containsExactly("bob by bob");
-        trash.restore("ada", items(ada).get(0).number(), ada);
-        assertThatThrownBy(() -> sizes(cy, "ada/f/a")).matches(FILE_NOT_FOUND::matches);
+        assertThatThrownBy(() -> sizes(cy, "bob/a")).matches(FILE_NOT_FOUND::matches);
+        assertThat(database.texts(SHARES)).isEmpty();
     }
 
     @Test
-    void shares_end_if_the_mover_may_not_share_in_the_target() {
+    void shares_end_if_their_owner_may_not_share_in_the_target() {
         Caller cy = person("cy");
         put(bob, "bob/in/b", 1);
         share(bob, "bob/in/", ada);
@@ -325,14 +274,5 @@ class CrossSpaceMoveTest extends RowsOnly {
 
     private List<Long> ids(String... paths) {
         return Stream.of(paths).map(path -> id(ADMINISTRATOR, path)).toList();
-    }
-
-    private void shareWithStolenToken() {
-        put(ada, "ada/f/a", 1);
-        share(ada, "ada/f/", person("cleo"));
-        database.execute("""
-                INSERT INTO directory.origin (kind, target, space, account, actor, credential_kind, credential_name,
-                                              client, needs_review)
-                SELECT 'share', id, space, creator, 'ada', 'token', 'stolen', '::1', false FROM directory.share""");
     }
 }

@@ -289,21 +289,6 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
-    void a_new_rewind_stops_one_that_began_before_a_reset() {
-        put(ada, "ada/file", 10);
-        Instant first = directory.now();
-        put(ada, "ada/file", 11);
-        Instant second = directory.now();
-        put(ada, "ada/file", 12);
-        startAndDie(first);
-        database.execute("UPDATE directory.account SET reset_at = (SELECT started_at + '1 ms' FROM directory.rewind)");
-
-        rewind("ada/", second);
-
-        assertThat(sizes(ada, "ada/file")).containsExactly(11L, 12L, 11L, 10L);
-    }
-
-    @Test
     void ended_shares_stay_ended() {
         List.of("ada/shared", "ada/other").forEach(file -> put(ada, file, 10));
         share(ada, "ada/shared", bob);

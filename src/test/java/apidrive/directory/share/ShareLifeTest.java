@@ -21,10 +21,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.PATCH;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PUT;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,19 +85,6 @@ class ShareLifeTest {
         IntStream.rangeClosed(1, 5).forEach(days -> change(link, "EndsAt", inDays(days)).is(200));
 
         assertThat(node.database().number("SELECT count(*) FROM directory.origin WHERE kind = 'share'")).isOne();
-    }
-
-    @Test
-    void a_share_takes_changes_from_at_most_50_credentials() {
-        Document link = share(ada, "ada/plans/");
-        node.database().execute("""
-                INSERT INTO directory.origin (kind, target, space, account, actor, credential, credential_kind,
-                                              credential_name, client, needs_review)
-                SELECT kind, target, space, account, actor, gen_random_uuid(), 'token', 'gone', client, false
-                  FROM directory.origin, generate_series(2, 50) WHERE kind = 'share'""");
-
-        change(link, "EndsAt", inDays(1)).is(200);
-        stranger.basic(appPassword(ada)).json("PATCH", url(link), "EndsAt", null).is(507);
     }
 
     @Test

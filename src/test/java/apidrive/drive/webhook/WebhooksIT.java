@@ -6,7 +6,8 @@ import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.removeInReview;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,7 +45,6 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 /** Webhooks on a real node. Each test has its own accounts. */
 class WebhooksIT {
     private static final String WEBHOOKS = "/api/drive/webhooks/";
-    private static final String REVIEW = "/api/drive/account/review";
     private static TestNode node;
     private static TestClient admin;
 
@@ -153,43 +153,42 @@ class WebhooksIT {
     }
 
     @Test
-    void a_reset_suspends_a_webhook_until_it_is_kept() {
-        String url = add(invite(admin, "robbed"), "robbed", "", "/thief");
-        String link = tokenOf(admin.ok("POST", "/api/admin/accounts/robbed/password-link"));
-        TestClient owner = admin.signedOut().session(
-                admin.signedOut().json("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD + 2));
+    void the_events_of_a_locked_account_wait_until_a_manager_resumes_its_webhook() {
+        TestClient robbed = invite(admin, "robbed");
+        TestClient manager = invite(admin, "manager");
+        TestAccounts.createGroup(admin, "board", "robbed:manager", "manager:manager");
+        String url = add(robbed, "board", "", "/thief");
+
+        lock(admin, "robbed");
 
         try (TestReceiver own = new TestReceiver()) {
-            owner.ok("POST", WEBHOOKS + "robbed", "Path", "", "Url", own.url("/"));
-            owner.json("PATCH", url, "IsPaused", false).is(204);
+            manager.ok("POST", WEBHOOKS + "board", "Path", "", "Url", own.url("/"));
             for (String name : List.of("one", "two")) {
-                owner.write(FILES + "robbed/" + name, "1");
+                manager.write(FILES + "board/" + name, "1");
                 own.await(1);
             }
         }
-        assertThat(owner.ok("POST", url + "/test").text("Error").orElseThrow()).contains("suspended");
         assertThat(receiver.drain()).isEmpty();
-        assertThat(owner.documented().get(REVIEW).text()).contains("\"webhook\"", "/thief");
+        assertThat(admin.read("/api/drive/review?account=robbed")).contains("\"webhook\"", "/thief");
 
-        owner.json("POST", REVIEW + "/keep", "IsAll", true).is(204);
+        manager.json("PATCH", url, "IsPaused", false).is(204);
         assertThat(receiver.await(2)).map(Request::toString).containsExactly("Put /one 1", "Put /two 1");
     }
 
     @Test
     void a_webhook_stops_when_its_creator_leaves_or_is_disabled() {
         TestClient leaver = invite(admin, "leaver");
-        TestClient colleague = invite(admin, "colleague");
-        TestAccounts.createGroup(admin, "team", "leaver:manager", "colleague:manager");
+        TestAccounts.createGroup(admin, "team", "leaver:manager");
         add(leaver, "team", "", "/");
         add(leaver, "leaver", "", "/");
 
         admin.delete("/api/admin/accounts/team/members/leaver");
-        assertThat(List.of(state("team"), state("leaver"))).containsExactly("suspended", "active");
-        colleague.json("POST", REVIEW + "/remove", "IsAll", true).is(204);
-        assertThat(admin.get(WEBHOOKS + "team").text()).doesNotContain("Url");
+        assertThat(List.of(state("team"), state("leaver"))).containsExactly("stopped", "active");
 
         admin.ok("PUT", "/api/admin/accounts/leaver", "IsDisabled", true);
-        assertThat(state("leaver")).isEqualTo("suspended");
+        assertThat(state("leaver")).isEqualTo("stopped");
+        removeInReview(admin, "account=leaver&kind=webhook");
+        assertThat(admin.get(WEBHOOKS + "team").text()).doesNotContain("Url");
         admin.delete("/api/admin/accounts/leaver").is(204);
     }
 

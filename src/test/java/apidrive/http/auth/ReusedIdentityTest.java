@@ -13,7 +13,6 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,7 +23,6 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** A node reuses identities for a second. Another node's revocation, here a deleted row, still holds at once. */
 class ReusedIdentityTest {
     private static final String BUCKET = "reused";
-    private static final String REVOKE = "DELETE FROM directory.credential";
 
     @Shared
     private static TestNode node;
@@ -56,19 +54,9 @@ class ReusedIdentityTest {
         TestClient client = s3.person().signedOut().bearer(credential(s3.person(), "token"));
         client.get("/dav/reuser/reused/a").is(200);
 
-        changeNewest(REVOKE);
+        revokeNewest();
 
         client.call(method, path, null, "Depth", "1").is(401);
-    }
-
-    @Test
-    void a_token_that_was_just_used_and_suspended_is_refused() {
-        TestClient client = s3.person().signedOut().bearer(credential(s3.person(), "token"));
-        client.get("/dav/reuser/reused/a").is(200);
-
-        changeNewest("UPDATE directory.credential SET is_suspended = true");
-
-        client.get("/dav/reuser/reused/a").is(401);
     }
 
     @ParameterizedTest
@@ -77,7 +65,7 @@ class ReusedIdentityTest {
         try (S3Client key = s3.limitedClient()) {
             key.headObject(head -> head.bucket(BUCKET).key("a"));
 
-            changeNewest(REVOKE);
+            revokeNewest();
 
             assertThatThrownBy(() -> request.accept(key)).isInstanceOf(S3Exception.class)
                     .hasMessageContaining("The access key is unknown");
@@ -92,10 +80,9 @@ class ReusedIdentityTest {
                 key -> key.deleteObject(delete -> delete.bucket(BUCKET).key("missing")));
     }
 
-    private static void changeNewest(String statement) {
-        node.directory().execute(statement + """
-
-                WHERE id = (
+    private static void revokeNewest() {
+        node.directory().execute("""
+                DELETE FROM directory.credential WHERE id = (
                     SELECT id FROM directory.credential JOIN directory.account USING (account)
                      WHERE account.name = 'reuser' ORDER BY credential.created_at DESC LIMIT 1)""");
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Models files, shares and the group {@code team}, and derives rights from them. Paths begin with the space. */
 final class RightsModel {
@@ -29,10 +28,16 @@ final class RightsModel {
         return path.startsWith(person + "/") || path.startsWith("team/") && members.contains(person);
     }
 
+    /** A link, or a share with everybody, works only while its creator may share. */
+    boolean works(Share share) {
+        boolean isLink = share.subject().startsWith("/s/") || share.subject().equals("everybody");
+        return !isLink || owns(share.creator(), share.path());
+    }
+
     /** {@code actor} is a person or the path of a link. */
     boolean allows(String actor, String path, String... needed) {
         Set<String> rights = new HashSet<>(owns(actor, path) ? ALL : List.of());
-        shares.stream().filter(share -> contains(share.path(), path))
+        shares.stream().filter(share -> contains(share.path(), path) && works(share))
                 .filter(share -> share.subject().equals(actor)
                         || share.subject().equals("team") && members.contains(actor)
                         || share.subject().equals("everybody") && !actor.startsWith("/s/"))
@@ -59,15 +64,10 @@ final class RightsModel {
                 to + share.path().substring(from.length()), share.subject(), share.rights(), share.creator()));
     }
 
-    /**
-     * Before a move to another space: the mover becomes the creator of the shares that it could create in both spaces.
-     * The others end or are suspended, so they give no access.
-     */
-    void passShares(String mover, String from, String to) {
+    /** Before a move to another space: ends the shares whose creator may not share there, or whose subject owns it. */
+    void endSharesForMove(String from, String to) {
         shares.removeIf(share -> contains(from, share.path())
-                && (!owns(mover, from) || !owns(mover, to) || to.startsWith(share.subject() + "/")));
-        shares.replaceAll(share -> !contains(from, share.path()) ? share
-                : new Share(share.id(), share.path(), share.subject(), share.rights(), mover));
+                && (!owns(share.creator(), to) || to.startsWith(share.subject() + "/")));
     }
 
     void delete(String deleted) {
@@ -77,9 +77,7 @@ final class RightsModel {
 
     void leave(String person) {
         members.remove(person);
-        Predicate<Share> isLeft = share -> share.creator().equals(person) && !owns(person, share.path());
-        shares.removeIf(isLeft.and(share -> share.subject().equals(person)));
-        shares.replaceAll(share -> !isLeft.test(share) ? share
-                : new Share(share.id(), share.path(), share.subject(), share.rights(), "team"));
+        shares.removeIf(share -> share.creator().equals(person) && share.subject().equals(person)
+                && !owns(person, share.path()));
     }
 }

@@ -122,7 +122,7 @@ class RightsTableTest {
             secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
             secret  | POST password-link/mail
             nothing | GET sign-on, POST sign-on, POST sign-on/program
-            secret  | POST sign-on/complete, POST sign-on/reset
+            secret  | POST sign-on/complete
             secret  | POST /api/admin/session, DELETE session, GET /s/{secret}/{path}, HEAD /s/{secret}/{path}
             secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
             read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
@@ -135,7 +135,7 @@ class RightsTableTest {
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
-            account | GET shares/rules, PATCH shares/{id}
+            account | GET shares/rules, GET shares/links, PATCH shares/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications
             session | GET account/accepted-buckets, POST account/accepted-buckets
             session | DELETE account/accepted-buckets/{name}
@@ -157,7 +157,7 @@ class RightsTableTest {
             session | POST account/devices/{id}/wipe, POST account/recent-sign-in, GET account/recent-sign-in
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | POST sign-on/program/check, POST sign-on/program/allow
-            session | GET account/review, POST account/review/keep, POST account/review/remove
+            session | GET review, POST review/remove, POST shares/hand-over
             session | GET account/second-factor, POST account/second-factor, PUT account/second-factor
             session | POST account/second-factor/recovery-codes, POST account/second-factor/removal, PUT account/email
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -184,7 +183,7 @@ class TeamworkIT {
                 && model.allows(actor, to, "see");
         if (send(actor, client -> client.canMove(from, to), client -> client.move(from, to), isAllowed).isPresent()) {
             if (!FileClients.space(from).equals(FileClients.space(to))) {
-                model.passShares(actor, from, to);
+                model.endSharesForMove(from, to);
             }
             model.move(from, to);
         }
@@ -280,7 +279,9 @@ class TeamworkIT {
                 .ok("GET", FILES + space + "?recursive").get("Entries", List.class).orElseThrow().size()).sum())
                 .as("entries, seed %d", seed).isEqualTo(model.entries.size());
         PEOPLE.forEach(this::auditDav);
-        links.removeIf(link -> !check(client(link).get(link + "?info"), link, share(link).isPresent()));
+        links.forEach(link ->
+                check(client(link).get(link + "?info"), link, share(link).filter(model::works).isPresent()));
+        links.removeIf(link -> share(link).isEmpty());
     }
 
     private void remember() {

@@ -4,7 +4,6 @@ import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -18,16 +17,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import apidrive.app.TestNode;
-import apidrive.common.job.Threads;
-import apidrive.common.sql.CancellableWork;
 import apidrive.common.sql.Sql;
-import apidrive.directory.Spaces;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
@@ -142,47 +137,6 @@ class FairnessIT {
         }
 
         assertThat(statuses()).containsOnly(201);
-    }
-
-    @Test
-    void revocations_and_uploads_from_many_addresses_that_wait_for_one_space_leave_a_connection() throws Exception {
-        String session = "Authorization: Bearer " + TestAccounts.jwt(eveInBrowser);
-        try (Connection lock = lock(LOCK_SPACE)) {
-            for (int number = 0; number < 15; number++) {
-                flood.add(send("203.0.113." + number, session,
-                        "DELETE /api/drive/account/credentials/" + UUID.randomUUID() + "?suspend=true", 0, ""));
-                flood.add(send("203.0.113." + (100 + number), eve, "PUT /dav/eve/upload" + number, 1, "x"));
-            }
-            await().until(() -> TestThreads.in("PriorityTransaction.call").size() == 15);
-            awaitBlocked(6);
-
-            signInListAndUpload(HOME);
-            lock.rollback();
-        }
-
-        assertThat(statuses()).containsOnly(404, 201);
-    }
-
-    @Test
-    void a_lock_out_cancels_slow_work_although_its_waiters_have_all_permits() throws Exception {
-        try (Connection slow = node.directory().runner().getConnection()) {
-            slow.setAutoCommit(false);
-            CancellableWork.CHANGE.begin(slow);
-            Spaces.stopChanges(slow, "eve");
-            for (int number = 0; number < 40; number++) {
-                flood.add(send("203.0.113." + number, eve, "MKCOL /dav/eve/behind" + number, 0, ""));
-            }
-            await().until(() -> TestThreads.in("Transactions.changeAlone").size() == flood.size());
-            TestClient administrator = TestAccounts.administrator(node);
-
-            CompletableFuture<?> demotion = CompletableFuture.runAsync(() -> administrator.ok("PUT",
-                    "/api/admin/accounts/eve", "IsAdministrator", false), task -> Threads.start("demotion", task));
-
-            assertThatThrownBy(() -> Sql.run(slow, "SELECT pg_sleep(40)")).hasMessageContaining("user request");
-            slow.rollback();
-            demotion.join();
-        }
-        assertThat(statuses()).contains(201);
     }
 
     @Test

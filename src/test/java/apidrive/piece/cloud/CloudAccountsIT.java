@@ -3,7 +3,8 @@ package apidrive.piece.cloud;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.unlock;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.chunked;
@@ -254,20 +255,16 @@ class CloudAccountsIT {
     }
 
     @Test
-    void a_new_password_locks_out_the_provider_account_of_an_intruder() {
+    void a_provider_account_signs_in_after_a_new_password_but_not_after_a_lock() {
         connect(person, DROPBOX, "");
-        TestClient first = session(begin(visitor, DROPBOX, "").complete());
+        TestClient earlier = session(begin(visitor, DROPBOX, "").complete());
         person.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", "a new password");
-        assertThat(first.status("GET", "/api/drive/account")).isEqualTo(401);
-        assertThat(signIn(visitor, DROPBOX)).isEmpty();
-        connect(visitor.session(visitor.json("POST", "/api/drive/session", "Name", name,
-                "Password", "a new password")), DROPBOX, "");
-        TestClient second = session(begin(visitor, DROPBOX, "").complete());
+        assertThat(earlier.status("GET", "/api/drive/account")).isEqualTo(401);
+        assertThat(signIn(visitor, DROPBOX)).contains(name);
 
-        String link = tokenOf(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
-        visitor.ok("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD);
+        lock(administrator, name);
+        unlock(administrator, name);
 
-        assertThat(second.status("GET", "/api/drive/account")).isEqualTo(401);
         assertThat(signIn(visitor, DROPBOX)).isEmpty();
         assertThat(storeNames(name)).hasSize(1);
     }

@@ -5,6 +5,7 @@ import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.jwt;
+import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,9 +21,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
@@ -33,10 +39,12 @@ import apidrive.client.Cli;
 import apidrive.common.config.TlsFiles;
 import apidrive.common.tls.PemFiles;
 import apidrive.common.wire.Document;
+import apidrive.directory.account.Accounts;
 import apidrive.testing.Ports;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +116,24 @@ class DesktopsIT {
     void an_original_client_connects_with_tls_1_2_and_the_configured_certificate() throws Exception {
         try (Wire wire = connectWithTls().hello(guid(ada.ok("POST", ROUTE, "Name", "tls", "Client", "cloudstrype")))) {
             wire.expect(STAT);
+        }
+    }
+
+    @Thorough
+    @Test
+    void concurrent_requests_do_not_exceed_the_limit_on_stores() throws SQLException {
+        TestClient owner = invite(administrator, "many-stores");
+        IntFunction<Integer> add = n -> owner.json("POST", ROUTE, "Name", "pc" + n).status();
+        IntStream.range(0, 63).forEach(add::apply);
+
+        try (Connection lock = node.directory().owner().getConnection()) {
+            lock.setAutoCommit(false);
+            Accounts.lock(lock, "many-stores");
+            CompletableFuture<List<Integer>> both = node.directory().startWaiting(2, () ->
+                    concurrently(2, n -> add.apply(63 + n)));
+            lock.commit();
+
+            assertThat(both.join()).containsOnlyOnce(403);
         }
     }
 

@@ -2,6 +2,8 @@ package apidrive.api.sync.login;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.lock;
+import static apidrive.testing.TestAccounts.unlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -164,13 +166,13 @@ class LoginTest {
     }
 
     @Test
-    void ending_everything_else_also_ends_codes_that_were_not_exchanged() {
+    void a_lock_also_ends_codes_that_were_not_exchanged() {
         LoginFlow flow = LoginFlow.start(app);
         flow.allow(browser).ok();
         String code = createCode();
 
-        browser.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", "another long password",
-                "EndsEverythingElse", true);
+        lock(admin, name);
+        unlock(admin, name);
 
         flow.poll().is(404);
         scan(code).is(401);

@@ -1,5 +1,6 @@
 package apidrive.api.sync.sharing;
 
+import static apidrive.testing.TestAccounts.removeInReview;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -141,7 +142,7 @@ class ShareRoutesTest {
     }
 
     @Test
-    void a_change_with_a_stolen_password_is_suspended_with_it() {
+    void a_change_with_a_stolen_password_is_in_the_review_of_that_password() {
         SyncApp victim = SyncApp.invite(admin, "victim");
         write(victim.name(), "secret");
         String link = URI.create(victim.browser().ok("POST", "/api/drive/shares", "Space", victim.name(), "Path",
@@ -152,7 +153,8 @@ class ShareRoutesTest {
         thief.put(SHARES + id, "password=").is(200);
         send(victim, "PUT", id, "expireDate=2099-01-01").is(200);
 
-        victim.browser().ok("DELETE", CREDENTIALS + "/" + stolen.one("Id") + "?suspend=true");
+        victim.browser().ok("DELETE", CREDENTIALS + "/" + stolen.one("Id"));
+        removeInReview(victim.browser(), "kind=share&credential=" + stolen.one("Id"));
 
         assertThat(TestClient.of(node).status("GET", link)).isEqualTo(404);
         send(victim, "PUT", id, "permissions=1").is(404);

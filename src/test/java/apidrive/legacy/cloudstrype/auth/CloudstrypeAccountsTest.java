@@ -246,7 +246,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void a_reset_by_e_mail_suspends_shares_and_its_address_still_signs_in() throws Exception {
+    void a_reset_by_e_mail_keeps_links_and_its_address_still_signs_in() throws Exception {
         TestClient quin = createUser(admin, "quin");
         expect(quin, 200, "PATCH /api/auth/user/me", "email", "quincy@example.org", "current_password", PASSWORD);
         String link = createLink(quin, "quin/");
@@ -254,7 +254,7 @@ class CloudstrypeAccountsTest {
 
         expect(stranger, 200, RESET + "confirm/", confirmation(mail("quincy", 0)));
 
-        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        assertThat(stranger.status("GET", link)).isEqualTo(200);
         expect(stranger, 200, LOGIN, "email", "quincy@example.org", "password", NEW);
     }
 

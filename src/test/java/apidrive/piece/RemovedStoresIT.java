@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.time.Instant;
 
 import apidrive.common.problem.Problem;
 import apidrive.directory.FileVersion;
@@ -17,9 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Files leave a suspended store, and their other copies stay until they have. */
+/** A store that is being removed may withhold its pieces, so the other copies of its files stay. */
 @Thorough
-class SuspendedStoresIT {
+class RemovedStoresIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Layout ONE_COPY = Layout.copies(MEMBERS, 1);
     private static final byte[] DATA = random(1_001);
@@ -30,7 +29,6 @@ class SuspendedStoresIT {
 
     @BeforeEach
     void put() {
-        space.now = Instant.now();  // a suspension compares the time of a release with the database's clock
         file = space.put("file", DATA);
     }
 
@@ -40,22 +38,7 @@ class SuspendedStoresIT {
     }
 
     @Test
-    void a_file_with_a_fixed_layout_moves_to_the_servers_without_a_policy() {
-        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
-        loseChunks();
-        space.suspend(intruders);
-        assertThat(space.status().state()).isEqualTo(StorageStatus.State.DEGRADED);
-
-        space.addServer();
-        space.pass(MINUTE);
-        intruders.isOff = true;
-
-        assertThat(space.read(file)).isEqualTo(DATA);
-        assertThat(space.report().isInSuspendedStore()).isFalse();
-    }
-
-    @Test
-    void too_many_retired_pieces_pause_all_moves_except_out_of_a_suspended_store() {
+    void too_many_retired_pieces_pause_all_moves() {
         space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
         space.database.execute("""
@@ -70,18 +53,12 @@ class SuspendedStoresIT {
         assertThatThrownBy(() -> space.mover.moveNow(SpaceWithStores.NAME, next, ONE_COPY))
                 .matches(Problem.QUOTA_EXCEEDED::matches);
         assertThat(intruders.keys()).hasSize(2);
-
-        space.suspend(intruders);
-        space.addServer();
-        space.now = space.now.plus(MINUTE);
-        space.finish(space.job("piece-move"));
-        assertThat(space.report().isInSuspendedStore()).isFalse();
     }
 
     @Test
     void gets_no_new_pieces() {
         space.setPolicy(ONE_COPY);
-        space.suspend(intruders);
+        space.remove(intruders);
 
         space.pass(MINUTE);
 
@@ -89,27 +66,13 @@ class SuspendedStoresIT {
     }
 
     @Test
-    void the_chunks_stay_while_only_a_suspended_store_has_the_pieces() {
+    void the_chunks_stay_while_only_a_removed_store_has_the_pieces() {
         space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
-        space.suspend(intruders);
+        space.remove(intruders);
 
         space.pass(RESTORE_WINDOW.multipliedBy(2));
 
         assertThat(space.isReleased(file)).isFalse();
-    }
-
-    @Test
-    void a_scheduled_release_of_the_chunks_is_taken_back() {
-        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
-        space.pass(RESTORE_WINDOW);
-        assertThat(space.isReleased(file)).isTrue();
-
-        space.suspend(intruders);
-        intruders.loseAll();
-        space.pass(RESTORE_WINDOW);
-
-        assertThat(space.isReleased(file)).isFalse();
-        assertThat(space.read(file)).isEqualTo(DATA);
     }
 
     @Test
@@ -122,15 +85,12 @@ class SuspendedStoresIT {
         space.database.execute("UPDATE directory.store SET capacity = 0 WHERE store = '" + honest.id + "'");
         space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
 
-        space.suspend(intruders);
+        space.remove(intruders);
         intruders.loseAll();
         space.pass(RESTORE_WINDOW.multipliedBy(2));
         space.pass(MINUTE);
-        space.addServer();
-        space.pass(MINUTE);
 
         assertThat(space.read(file)).isEqualTo(DATA);
-        assertThat(space.report().isInSuspendedStore()).isFalse();
     }
 
     private void loseChunks() {
