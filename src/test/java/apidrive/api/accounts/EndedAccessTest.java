@@ -87,7 +87,7 @@ class EndedAccessTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("hifadhi-shard-key", SHARD_KEY));
+        node = TestNode.start(Map.of("hifadhi-shard-key", SHARD_KEY, "open-network", "false"));
         admin = administrator(node);
         stranger = TestClient.of(node);
         colleague = invite(admin, "colleague");

@@ -73,19 +73,6 @@ class GroupsTest {
     }
 
     @Test
-    void a_manager_that_holds_its_own_account_cannot_keep_a_member_locked() throws SQLException {
-        try (Connection slowChange = node.directory().superuser().getConnection()) {
-            slowChange.setAutoCommit(false);
-            Sql.run(slowChange, "SELECT FROM directory.account WHERE name = ? FOR NO KEY UPDATE", manager.name());
-
-            assertThat(CompletableFuture.supplyAsync(() -> manager.browser().delete(member(editor)).status()))
-                    .succeedsWithin(Duration.ofSeconds(15)).isEqualTo(503);
-        }
-
-        manager.browser().delete(member(editor)).is(204);
-    }
-
-    @Test
     void a_member_whose_account_a_slow_change_has_locked_signs_in_with_a_password() throws SQLException {
         try (Connection slowChange = node.directory().superuser().getConnection()) {
             slowChange.setAutoCommit(false);

@@ -203,7 +203,8 @@ class CrossSpaceMoveTest extends RowsOnly {
     void a_share_keeps_its_owner_if_that_may_share_in_the_target() {
         new Accounts(runner).create(new Accounts.Draft("team", Optional.empty(), true, false, Optional.empty()),
                 ADMIN);
-        new Members(runner).add("team", "ada", ADMIN);
+        new Spaces(runner).setQuota("team", Optional.of(1_000L), ADMIN);
+        new Members(runner).add("team", "ada", ADMINISTRATOR.actor());
         put(ada, "ada/f/a", 1);
         share(ada, "ada/f/a", bob);
 
