@@ -96,6 +96,11 @@ public final class Shares {
     private static final String DELETE_RECEIVED = DELETE + "AND share.subject = ?";
     private static final String DELETE_GIVEN_TO_SELF =
             DELETE_RECEIVED + " AND creator = ? AND NOT directory.may_share(creator, share.space)";
+    private static final String DELETE_BUCKET_GRANTS_TO_SELF = """
+            DELETE FROM directory.bucket_grant AS own
+             USING directory.origin JOIN directory.share ON (share.space, share.id) = (origin.space, origin.share)
+             WHERE (share.space, share.entry, share.subject) = (own.space, own.bucket, 'bucket')
+               AND own.subject = ? AND origin.account = ? AND NOT directory.may_share(origin.account, own.space)""";
 
     /** What a share allows, and until when. */
     public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
@@ -207,9 +212,10 @@ public final class Shares {
         }
     }
 
-    /** Deletes the shares that an account gave to itself in spaces where it may no longer share. */
+    /** Deletes what an account gave to itself, by shares or bucket policies, where it may no longer share. */
     public static void deleteGivenToSelf(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, DELETE_GIVEN_TO_SELF, Subjects.account(account), account);
+        Sql.run(connection, DELETE_BUCKET_GRANTS_TO_SELF, Subjects.account(account), account);
     }
 
     /** Deletes the shares that an account or group has received. */
