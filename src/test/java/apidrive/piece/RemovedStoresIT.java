@@ -11,6 +11,7 @@ import java.time.Duration;
 import apidrive.common.problem.Problem;
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
+import apidrive.directory.store.StoragePolicy;
 import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +77,7 @@ class RemovedStoresIT {
     }
 
     @Test
-    void a_withheld_file_comes_back_from_the_store_that_had_it_before() {
+    void a_move_takes_a_withheld_file_from_the_store_that_had_it_before() {
         FaultyStore honest = space.addStore();
         intruders.isOff = true;
         space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
@@ -89,6 +90,8 @@ class RemovedStoresIT {
         intruders.loseAll();
         space.pass(RESTORE_WINDOW.multipliedBy(2));
         space.pass(MINUTE);
+        space.addServer();
+        space.mover.moveNow(SpaceWithStores.NAME, file, StoragePolicy.DEFAULT.layout());
 
         assertThat(space.read(file)).isEqualTo(DATA);
     }

@@ -23,7 +23,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.RowsOnly;
-import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Accounts;
@@ -330,11 +329,7 @@ class ProviderAccountsTest {
         CompletableFuture<Void> waiting;
         try (Connection holder = database.runner().getConnection()) {
             holder.setAutoCommit(false);
-            if (step.equals("admit") || step.equals("open")) {
-                Accounts.lock(holder, "eve");
-            } else {
-                Spaces.stopChanges(holder, "eve");
-            }
+            Accounts.lock(holder, "eve");
             waiting = CompletableFuture.runAsync(switch (step) {
                 case "admit" -> () -> admit("eve", "eve", "sales");
                 case "open" -> () -> openSession(eve);

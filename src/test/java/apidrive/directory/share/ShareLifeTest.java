@@ -99,7 +99,7 @@ class ShareLifeTest {
         admin.ok("PUT", "/api/admin/accounts/leaver", "IsDisabled", true);
 
         assertThat(admin.get("/api/admin/shares").all("Entries.State"))
-                .containsExactlyInAnyOrder("ended", "used-up", "disabled", "disabled");
+                .containsExactlyInAnyOrder("ended", "used-up", "disabled", "stopped");
         assertThat(app("GET", "").all("ocs.data.id")).isEmpty();
 
         assertThat(change(ended, "EndsAt", inDays(1)).one("State")).isEqualTo("active");
