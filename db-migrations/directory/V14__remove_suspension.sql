@@ -66,7 +66,7 @@ COMMENT ON COLUMN directory.session.creator IS
 -- both from one account to the next.
 ALTER TABLE directory.origin
     DROP CONSTRAINT origin_kind_check, DROP CONSTRAINT origin_account_fkey, DROP COLUMN needs_review, DROP COLUMN saved,
-    DROP COLUMN first_space, DROP COLUMN token_holder, DROP COLUMN token, DROP COLUMN person,
+    DROP COLUMN first_space, DROP COLUMN token_holder, DROP COLUMN token, DROP COLUMN person, DROP COLUMN provider,
     ALTER COLUMN client DROP NOT NULL;
 UPDATE directory.origin SET kind = 'member' WHERE kind = 'role';
 UPDATE directory.origin SET kind = 'credential' WHERE kind = 'token';

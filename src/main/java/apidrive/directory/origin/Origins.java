@@ -40,7 +40,9 @@ public final class Origins {
             """ + OF_TARGET + " AND created_at = now() AND credential IS NULL";
     private static final String MOVE = "UPDATE directory.origin SET space = ? WHERE target = ANY (?)";
     private static final String DELETE_OLD = """
-            DELETE FROM directory.origin WHERE kind = 'account' AND created_at < now() - interval '1 year'
+            DELETE FROM directory.origin
+             WHERE kind IN ('account', 'provider') AND created_at < now() - interval '1 year'
+               AND NOT EXISTS (SELECT FROM directory.provider WHERE id = target)
                AND NOT EXISTS (SELECT FROM directory.account WHERE account = target)""";
 
     /** Identifies a grant. {@code space} is the number of the space that it belongs to. */
@@ -97,7 +99,7 @@ public final class Origins {
         Sql.run(connection, DELETE, target.kind().text(), target.id(), target.space().orElse(null));
     }
 
-    /** Deletes the origins of deleted accounts when they are a year old, like the rows of the audit log. */
+    /** Deletes the origins of deleted accounts and providers after a year, like the rows of the audit log. */
     public static void deleteOld(Database database) {
         database.update(DELETE_OLD);
     }

@@ -54,7 +54,7 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
               FROM directory.origin
               LEFT JOIN directory.space ON space.space = origin.space
               LEFT JOIN directory.store ON store.store = origin.store
-              LEFT JOIN directory.provider ON provider.id = origin.provider
+              LEFT JOIN directory.provider ON provider.id = target
               LEFT JOIN directory.webhook ON webhook.id = origin.webhook
               LEFT JOIN directory.application ON application.id = origin.application
               LEFT JOIN directory.credential AS token ON token.id = origin.token
