@@ -42,9 +42,11 @@ public final class Reviews {
                    LATERAL (%s AND number = newest OFFSET 0) AS item
              ORDER BY newest DESC LIMIT %d""".formatted(ReviewItem.SELECT, PAGE);
     private static final String FIND = ReviewItem.SELECT + "AND number = ? AND (? OR origin.account = ?::uuid)";
-    /** A person who has this name, or else the last deleted one who has made a grant under it. */
+    /** A person who has this name, or else the last deleted one who has signed in or made a grant under it. */
     private static final String PERSON = """
             SELECT account FROM directory.account WHERE name = lower(?) AND NOT is_group
+             UNION ALL
+            (SELECT account FROM directory.audit WHERE actor = lower(?) AND account IS NOT NULL ORDER BY number DESC)
              UNION ALL
             (SELECT account FROM directory.origin WHERE actor = lower(?) AND account IS NOT NULL ORDER BY number DESC)
              LIMIT 1""";
@@ -120,7 +122,7 @@ public final class Reviews {
     }
 
     private UUID person(String name) {
-        return database.first(PERSON, row -> row.getObject(1, UUID.class), name, name)
+        return database.first(PERSON, row -> row.getObject(1, UUID.class), name, name, name)
                 .orElseThrow(() -> NOT_FOUND.because("there is no account '" + name + "'"));
     }
 }
