@@ -34,6 +34,16 @@ SELECT * FROM directory.right AS granted
         WHERE (space, entry, subject) = (granted.space, granted.entry, granted.subject)) IS NOT FALSE);
 
 COMMENT ON VIEW directory.right_in_force IS 'The rights that have neither ended, nor stopped with their owner''s';
+COMMENT ON COLUMN directory.right_in_force.space IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.entry IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.subject IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.is_recursive IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.may_see IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.may_read IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.may_add IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.may_change IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.may_delete IS 'As in the table right';
+COMMENT ON COLUMN directory.right_in_force.ends_at IS 'As in the table right';
 
 CREATE TABLE directory.link_stop (
     space      integer     NOT NULL REFERENCES directory.space ON DELETE CASCADE,

@@ -41,6 +41,7 @@ import apidrive.directory.access.AcceptedBuckets;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.AccountLock;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
 import apidrive.directory.account.Clients;
@@ -219,8 +220,8 @@ final class AccessModule implements AutoCloseable {
                 new FavouritesResource(authenticator, new Favourites(database)),
                 policy.resource(),
                 new LdapResource(new LdapSetup(database, new Providers(database, masterKey), clock)),
-                new AccountAdminResource(accounts, new Members(database), passwords, spaces, policy.stored(),
-                        passwordMail(database)));
+                new AccountAdminResource(accounts, new AccountLock(database), new Members(database), passwords, spaces,
+                        policy.stored(), passwordMail(database)));
     }
 
     /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */

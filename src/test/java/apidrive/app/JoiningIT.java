@@ -105,13 +105,16 @@ class JoiningIT {
     }
 
     @Test
-    void the_token_of_a_locked_administrator_is_refused_after_the_review() {
-        String token = appoint(admin, "robbed").ok("POST", "join-tokens", "Role", "full").text("Token").orElseThrow();
+    void a_token_ends_with_a_review_or_the_lock_of_its_creator() {
+        TestClient robbed = appoint(admin, "robbed");
+        String reviewed = robbed.ok("POST", "join-tokens", "Role", "full").text("Token").orElseThrow();
+        removeInReview(admin, "account=robbed&kind=join-token");
+        String unused = robbed.ok("POST", "join-tokens", "Role", "full").text("Token").orElseThrow();
 
         lock(admin, "robbed");
-        removeInReview(admin, "account=robbed&kind=join-token");
 
-        assertThatThrownBy(() -> redeem(token, nodeKey())).hasMessageContaining("is unknown");
+        assertThatThrownBy(() -> redeem(reviewed, nodeKey())).hasMessageContaining("is unknown");
+        assertThatThrownBy(() -> redeem(unused, nodeKey())).hasMessageContaining("has expired");
     }
 
     @Thorough

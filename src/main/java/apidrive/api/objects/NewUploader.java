@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 import apidrive.common.owner.Owner;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credentials;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Secret;
@@ -32,7 +32,7 @@ record NewUploader(Uploader uploader, Owner owner, String newSecret, Audit.Actor
 
     /** Makes a disabling of the account wait, so that it finds the upload. Throws UNAUTHENTICATED after one. */
     void requireAccess(Connection connection) throws SQLException {
-        Accounts.lockOwn(connection, actor);
+        Credentials.lockAccount(connection, actor);
         actor.requireAccess(connection);
     }
 }

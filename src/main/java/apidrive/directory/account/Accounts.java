@@ -49,7 +49,6 @@ public final class Accounts {
     private static final String BY_RESET_EMAIL = BY_EMAIL + " AND email IS DISTINCT FROM provider_email";
     private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
-    private static final String LOCK_BY_ID = "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     private static final String INSERT = """
             INSERT INTO directory.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
@@ -183,14 +182,6 @@ public final class Accounts {
         database.run(connection -> update.applyTo(connection, lock(connection, name), actor));
     }
 
-    /**
-     * Disables an account, and ends its password, sessions and credentials. Throws NOT_FOUND, and MALFORMED for a
-     * group and for the administrator's own account.
-     */
-    public void lockOut(String name, Audit.Actor administrator) {
-        database.run(connection -> AccountLock.apply(connection, name, administrator));
-    }
-
     /** Appoints or demotes an administrator in the caller's transaction. */
     public static void setAdministrator(Connection connection, String name, boolean isAdministrator,
             Audit.Actor actor) throws SQLException {
@@ -272,11 +263,6 @@ public final class Accounts {
     /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */
     public static Account lock(Connection connection, String name) throws SQLException {
         return find(connection, LOCK, name);
-    }
-
-    /** Locks the row of the actor's account, if it has one, until the transaction ends. */
-    public static void lockOwn(Connection connection, Audit.Actor actor) throws SQLException {
-        Sql.run(connection, LOCK_BY_ID, actor.account().orElse(null));
     }
 
     /** Returns an account like {@link #lock}, and first stops all changes of its space. */

@@ -63,6 +63,8 @@ public final class Credentials {
              WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password' FOR UPDATE""";
     private static final String DELETE = "DELETE FROM directory.credential WHERE id = ?";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
+    private static final String LOCK_ACCOUNT =
+            "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     private static final String LOCK_ACCOUNT_OF_SESSION = """
             SELECT FROM directory.account WHERE account = (SELECT account FROM directory.session WHERE id = ?)
                FOR NO KEY UPDATE""";
@@ -175,6 +177,11 @@ public final class Credentials {
 
     void deleteExpired() {
         database.update(DELETE_ENDED);
+    }
+
+    /** Locks the row of the actor's account, if it has one, until the transaction ends. */
+    public static void lockAccount(Connection connection, Audit.Actor actor) throws SQLException {
+        Sql.run(connection, LOCK_ACCOUNT, actor.account().orElse(null));
     }
 
     /**

@@ -118,10 +118,11 @@ public final class Departures {
             if (preview.hasFiles()) {
                 replaceWithGroup(connection, person, actor);
                 Members.set(connection, person.name(), heir.name(), Optional.of(GroupRole.MANAGER), actor);
+                handOverLinks(connection, leaver, actor);  // now the successor may share in the former own space
             } else {
+                handOverLinks(connection, leaver, actor);
                 delete(connection, person, actor);
             }
-            handOverLinks(connection, leaver, actor);
         });
     }
 

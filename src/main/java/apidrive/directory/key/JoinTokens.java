@@ -115,7 +115,8 @@ public final class JoinTokens {
                 .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it was revoked, is of another "
                         + "drive, or is older than the drive's keys or its last restore" + ADVICE));
         if (row.hasEnded()) {
-            throw FORBIDDEN.because("the join token has expired, because it is more than an hour old" + ADVICE);
+            throw FORBIDDEN.because("the join token has expired, because it is more than an hour old or its creator "
+                    + "was locked" + ADVICE);
         }
         if (row.usedBy() != null && !row.usedBy().equals(request.node().uuid())) {
             throw FORBIDDEN.because("the join token has been used, by the server " + row.usedBy() + ADVICE);

@@ -14,6 +14,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.AccountLock;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
 import apidrive.directory.account.Audit;
@@ -57,7 +58,7 @@ public record Removals(Directory directory, Database database, Shares shares, St
             case SHARE -> shares.delete(item.target(), caller);
             case CREDENTIAL -> new Credentials(database)
                     .revoke(item.details().text("Account").map(accounts::get).map(Account::id), item.target(), actor);
-            case ACCOUNT -> accounts.lockOut(name, actor);
+            case ACCOUNT -> new AccountLock(database).apply(name, actor);
             case ADMINISTRATOR -> database.run(connection -> demote(connection, name, actor));
             case MEMBER -> new Members(database).remove(space, name, actor);
             case EMAIL -> accounts.setEmail(name, Optional.empty(), actor);

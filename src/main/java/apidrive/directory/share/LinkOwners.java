@@ -11,7 +11,6 @@ import java.util.UUID;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -25,7 +24,8 @@ public final class LinkOwners {
     private static final String IS_MANAGED_LINK = """
             directory.is_link(subject) AND (? OR space IN (SELECT space FROM (%s) AS managed))"""
             .formatted(ShareAccess.MANAGED);
-    private static final String OWNED = Shares.SORTED.formatted("creator = ? AND " + IS_MANAGED_LINK,
+    private static final String OWNED = Shares.SORTED.formatted(
+            "creator = (SELECT account FROM directory.account WHERE name = lower(?)) AND " + IS_MANAGED_LINK,
             Share.SELECT + "WHERE space.name = COALESCE(?::text, space.name) AND state NOT IN ('ended', 'used-up')");
     private static final String HAND_OVER = """
             UPDATE directory.share
@@ -52,12 +52,11 @@ public final class LinkOwners {
 
     /**
      * Returns a page of a person's links that have not ended, sorted by id. It has only those of spaces that the
-     * actor manages or administers, and only those of {@code space} if that is present. Throws NOT_FOUND.
+     * actor manages or administers, and only those of {@code space} if that is present.
      */
     public Page<Share> ownedBy(String owner, Optional<String> space, UUID after, Audit.Actor actor) {
         return database.inTransactionByIndex(connection -> Share.page(connection, OWNED, Shares.PAGE, after,
-                Accounts.get(connection, owner).id(), actor.isAdministrator(), actor.account().orElse(null),
-                space.orElse(null)));
+                owner, actor.isAdministrator(), actor.account().orElse(null), space.orElse(null)));
     }
 
     /**

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credentials;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.origin.OriginKind;
@@ -173,7 +173,7 @@ public final class Stores implements StoreSecrets {
 
     public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
         Optional<Integer> owner = ownerOfNew(connection, space, caller);
-        Accounts.lockOwn(connection, caller.actor());  // so that its concurrent requests count each other
+        Credentials.lockAccount(connection, caller.actor());  // so that its concurrent requests count each other
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }

@@ -161,7 +161,7 @@ class EndedAccessTest {
             uploads.put("session", beginUpload(FILES + "eve/a", session));
             uploads.put("stranger's object", beginUpload("POST", OBJECTS, ""));
             uploads.put("stranger's file", beginUpload(FILES + "public/stranger", ""));
-            Socket resumable = beginUpload("PATCH", createResumable(bea), TUS_PART);
+            Socket resumable = beginUpload("PATCH", createResumable(bea), honest + TUS_PART);
             Socket honestUpload = beginUpload(FILES + "public/signed-in", honest);
 
             lock(admin, "bea");

@@ -24,6 +24,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.account.Account;
+import apidrive.directory.account.AccountLock;
 import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
@@ -229,7 +230,7 @@ class ProviderAccountsTest {
     void the_provider_and_its_people_go_on_when_its_administrator_is_locked() {
         Sessions.Opened ada = signIn(PROVIDER, "ada", "admins");
 
-        accounts.lockOut("root", actor(ada));
+        new AccountLock(runner).apply("root", actor(ada));
 
         assertThat(works(ada)).isTrue();
         assertThat(works(signIn(PROVIDER, "bob"))).isTrue();
@@ -241,7 +242,7 @@ class ProviderAccountsTest {
         admit("1", "ada");
         Leavers leavers = new Leavers(runner, PROVIDER);
         leavers.disable("1");
-        accounts.lockOut("ada", root);
+        new AccountLock(runner).apply("ada", root);
 
         leavers.enable("1");
 

@@ -11,6 +11,7 @@ import apidrive.common.wire.Format;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.AccountFacts;
+import apidrive.directory.account.AccountLock;
 import apidrive.directory.account.AccountUpdate;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
@@ -42,15 +43,17 @@ import jakarta.ws.rs.core.StreamingOutput;
 public final class AccountAdminResource {
 
     private final Accounts accounts;
+    private final AccountLock lock;
     private final Members members;
     private final Passwords passwords;
     private final Spaces spaces;
     private final DirectoryPolicy policy;
     private final PasswordMail mail;
 
-    public AccountAdminResource(Accounts accounts, Members members, Passwords passwords, Spaces spaces,
-            DirectoryPolicy policy, PasswordMail mail) {
+    public AccountAdminResource(Accounts accounts, AccountLock lock, Members members, Passwords passwords,
+            Spaces spaces, DirectoryPolicy policy, PasswordMail mail) {
         this.accounts = accounts;
+        this.lock = lock;
         this.members = members;
         this.passwords = passwords;
         this.spaces = spaces;
@@ -124,7 +127,7 @@ public final class AccountAdminResource {
     @POST
     @Path("accounts/{name}/lock")
     public void lock(@PathParam("name") String name, @Context HttpServletRequest request) {
-        accounts.lockOut(name, AccessFilter.actor(request));
+        lock.apply(name, AccessFilter.actor(request));
     }
 
     /** Invites an account again. {@code Email} must be its address, so that an administrator has seen it. */
