@@ -47,7 +47,7 @@ async function showGroup(group, session, reload) {
       name: member.DisplayName,
       about: [member.Name === session.Account ? 'You' : member.Name, member.IsDisabled && 'disabled']
         .filter(Boolean).join(' · '),
-    }, ...isManaged ? controls({ ...group, managers }, member, session, reload)
+    }, ...isManaged ? controls(group, member, session, reload)
       : [el('span', { class: 'badge' }, ROLES[member.Role][0])]))),
     isManaged && el('section', { class: 'part' },
       el('div', { class: 'head' }, el('div', {}, el('h2', {}, 'Storage and history'))),
@@ -60,15 +60,12 @@ async function showGroup(group, session, reload) {
 function controls(group, { Name, DisplayName, Role }, session, reload) {
   const url = membersUrl(group, Name);
   const isSelf = Name === session.Account;
-  const to = isSelf ? group.Name : undefined;
-  // the server refuses to let the last manager go, so their links must not change hands first
-  const mustStay = isSelf && group.managers.length === 1 && !session.IsAdministrator;
-  const linksAtStake = () => (mustStay ? [] : linksOf(Name, group.Name));
+  const linksAtStake = () => (isSelf ? [] : linksOf(Name, group.Name)); // the other managers decide about mine
   const setRole = async (role) => {
     const save = () => send('PUT', url, { Role: role });
     const links = role === 'viewer' ? await linksAtStake() : [];
     if (links.length > 0) {
-      return confirmHandOver({ title: `Make ${DisplayName} a viewer?`, label: 'Change role', links, to,
+      return confirmHandOver({ title: `Make ${DisplayName} a viewer?`, label: 'Change role', links,
         text: 'Viewers cannot share, so their links stop.' }, save).then(reload);
     }
     await save();
@@ -76,7 +73,7 @@ function controls(group, { Name, DisplayName, Role }, session, reload) {
     return isSelf && reload();
   };
   const remove = async () => confirmHandOver({ title: `Remove ${DisplayName}?`, label: 'Remove', kind: 'danger',
-    links: await linksAtStake(), to,
+    links: await linksAtStake(),
     text: `${DisplayName} loses access to the group’s files. The files stay. If the group follows your company’s `
       + 'directory, have them removed there too, or they come back.' }, () => send('DELETE', url).then(reload));
   const explain = ({ message }) => {

@@ -44,10 +44,11 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
     }
 
     /**
-     * Opens the version at this path for a caller. An administrator's read is logged when it asks for bytes, so a HEAD
-     * request is none.
+     * Opens the version at this path for a caller, whose request ends with its right. An administrator's read is
+     * logged when it asks for bytes, so a HEAD request is none.
      */
     OpenObject open(FilePath path, FileVersion version, Caller caller) {
+        accessChecks.watchRead(() -> listing.requireStillReadable(path, caller));
         return openWithoutCaller(path.space(), version).withListener(() -> reads.log(path, version, caller));
     }
 

@@ -1,5 +1,6 @@
 package apidrive.api.accounts;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
@@ -146,13 +147,16 @@ public final class ShareResource {
                 link -> ShareDocuments.share(link, Optional.empty()).with("IsLowRisk", link.isLowRisk()));
     }
 
-    /** Gives links to the person or group {@code To}, or else to the caller. */
+    /** Gives links to the caller. An administrator can name another person or group in {@code To}. */
     @POST
     @Path("shares/hand-over")
     @Consumes(Format.JSON_TYPE)
     public void handOver(Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         Fields fields = new Fields(body).only("Ids", "To");
+        if (fields.text("To").isPresent() && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("you can take links over only for yourself");
+        }
         Optional<UUID> heir = fields.text("To").map(name -> recipients.get(name).id()).or(caller::account);
         owners.handOver(fields.ids("Ids"), heir, caller.actor());
     }

@@ -40,6 +40,7 @@ public final class AccountKeys {
                     WHERE other.space = own.space AND other.account <> own.account)
              ORDER BY space.name""";
     private static final String DELETE = "DELETE FROM directory.account_key WHERE account = ?";
+    private static final String NAME = "SELECT name FROM directory.account WHERE account = ?";
 
     /** A public key, and its private key in two envelopes. */
     public record Key(byte[] publicKey, byte[] byPassword, byte[] byRecoveryKey) {
@@ -97,7 +98,8 @@ public final class AccountKeys {
             }
             Origins.delete(connection, Origins.Target.of(OriginKind.ENCRYPTION_KEY, account));
             if (Sql.run(connection, DELETE, account) > 0) {
-                Audit.recordSuccess(connection, actor, "delete-encryption-key", actor.name());
+                Audit.recordSuccess(connection, actor, "delete-encryption-key",
+                        Sql.first(connection, NAME, row -> row.getString(1), account).orElseThrow());
             }
         });
     }

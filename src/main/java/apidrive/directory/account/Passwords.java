@@ -155,6 +155,7 @@ public final class Passwords {
     /** Deletes the password of an account whose row is locked, with its password links and sessions. */
     static void delete(Connection connection, UUID account, Optional<UUID> keptSession) throws SQLException {
         Sessions.signOutAll(connection, account, keptSession);
+        Sessions.signOutCreatedBy(connection, account);
         Sql.run(connection, DETACH_SESSION, keptSession.orElse(null));
         Sql.run(connection, DELETE, account);
     }

@@ -14,7 +14,7 @@ import apidrive.common.sql.Sql;
 
 /**
  * Keeps a credential from creating a stronger one: a step that gives lasting control needs a sign-in of the last ten
- * minutes, or the operator's link or a token made with it. Opening a session with a token is no sign-in.
+ * minutes, or the operator's link or a token made with it. Opening a session with a token or link is no sign-in.
  */
 public record RecentSignIn(Database database) {
     private static final Duration MAX_AGE = Duration.ofMinutes(10);
@@ -24,7 +24,7 @@ public record RecentSignIn(Database database) {
               FROM directory.credential LEFT JOIN directory.origin ON token = id WHERE id = ?::uuid
              UNION ALL
             SELECT account IS NULL AND creator IS NULL
-                   OR created_at > now() - ?::interval AND (account IS NOT NULL OR credential IS NULL)
+                   OR created_at > now() - ?::interval AND account IS NOT NULL
               FROM directory.session WHERE id = ?::uuid""";
     private static final String RENEW = """
             WITH proof AS (DELETE FROM directory.session WHERE id = ? RETURNING account, created_at)

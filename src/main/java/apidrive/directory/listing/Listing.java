@@ -1,5 +1,7 @@
 package apidrive.directory.listing;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -121,6 +123,14 @@ public final class Listing {
     /** Returns the path of the file or folder with this {@linkplain Entry#id id}, at or below {@code within}. */
     public FilePath path(FilePath within, long id, Caller caller) {
         return database.inSnapshot(connection -> PathLookup.pathOf(connection, within, id, caller));
+    }
+
+    /** Throws FORBIDDEN if this file exists and the caller may not read it. A download outlasts a move or deletion. */
+    public void requireStillReadable(FilePath file, Caller caller) {
+        Found found = database.inSnapshot(connection -> PathLookup.find(connection, file, caller));
+        if (found.exists() && !found.rights().has(Right.READ)) {
+            throw FORBIDDEN.because("your access to this file has ended");
+        }
     }
 
     /** Returns who wrote a version of a file; empty for anonymous callers. */

@@ -35,6 +35,7 @@ public final class Renames {
             | [.]goutputstream-\\w+   # GNOME
             | .*___jb_(tmp|old)___    # JetBrains
             | .*[.]crswap             # Chromium
+            | .*[.](file)?part(ial)?  # WinSCP, KDE, rclone
             """, Pattern.COMMENTS | Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private static final String RECORD = """

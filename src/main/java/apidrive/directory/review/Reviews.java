@@ -27,20 +27,20 @@ public final class Reviews {
     /** The most items in a page, and in one removal. */
     public static final int PAGE = 200;
 
-    /** Follows accounts, credentials and providers to what these have made. A grant appears with its newest origin. */
+    /** Follows accounts, credentials and providers to what these have made. */
     private static final String LIST = """
             WITH RECURSIVE made AS (
-                SELECT number, kind, target, space FROM directory.origin, (SELECT ?::uuid, ?::uuid) AS asked (who, how)
+                SELECT number, kind, target FROM directory.origin, (SELECT ?::uuid, ?::uuid) AS asked (who, how)
                  WHERE (who IS NULL OR account = who) AND (how IS NULL OR credential = how) AND created_at >= ?
                  UNION
-                SELECT next.number, next.kind, next.target, next.space
+                SELECT next.number, next.kind, next.target
                   FROM made JOIN directory.origin AS next ON made.target IN (next.account, next.credential)
                  WHERE ? AND made.kind IN ('account', 'credential', 'provider') AND created_at >= ?)
             SELECT item.*
-              FROM (SELECT max(number) AS newest FROM made WHERE kind = ANY (?) GROUP BY kind, target, space
-                    HAVING max(number) < ? ORDER BY newest DESC OFFSET 0) AS sorted,
-                   LATERAL (%s AND number = newest OFFSET 0) AS item
-             ORDER BY newest DESC LIMIT %d""".formatted(ReviewItem.SELECT, PAGE);
+              FROM (SELECT number FROM made WHERE kind = ANY (?) AND number < ?
+                     ORDER BY number DESC OFFSET 0) AS sorted,
+                   LATERAL (%s AND number = sorted.number OFFSET 0) AS item
+             ORDER BY sorted.number DESC LIMIT %d""".formatted(ReviewItem.SELECT, PAGE);
     private static final String FIND = ReviewItem.SELECT + "AND number = ? AND (? OR origin.account = ?::uuid)";
     /** A person who has this name, or else the last deleted one who has signed in or made a grant under it. */
     private static final String PERSON = """
@@ -70,8 +70,9 @@ public final class Reviews {
     }
 
     /**
-     * Returns a page of the grants with a number below {@code before}, the newest first. An administrator also gets
-     * those of the accounts that the reviewed one has created or reset. Throws NOT_FOUND and MALFORMED.
+     * Returns a page of the grants with a number below {@code before}, the newest first; each appears once for every
+     * credential that has made or changed it. An administrator also gets those of the accounts that the reviewed one
+     * has created or reset. Throws NOT_FOUND and MALFORMED.
      */
     public List<ReviewItem> page(Query query, long before, Caller caller) {
         UUID account = reviewed(query, caller.requireSignIn()).orElse(null);

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,7 @@ public final class AccessCheckJob implements Job {
         private final Optional<Client> client = Client.current();
         private final long startNanos = System.nanoTime();
         private final Runnable check;
+        private volatile Runnable readCheck = () -> { };
 
         private Watch(Runnable check) {
             this.check = check;
@@ -41,6 +43,7 @@ public final class AccessCheckJob implements Job {
         @Override
         public synchronized void close() {
             running.remove(this);
+            client.ifPresent(request -> outermost.remove(request, this));
         }
 
         private synchronized void cancel(ProblemException reason) {
@@ -51,6 +54,7 @@ public final class AccessCheckJob implements Job {
     }
 
     private final Set<Watch> running = ConcurrentHashMap.newKeySet();
+    private final Map<Client, Watch> outermost = new ConcurrentHashMap<>();
     private final BooleanSupplier isDirectoryUp;
 
     public AccessCheckJob(BooleanSupplier isDirectoryUp) {
@@ -64,7 +68,13 @@ public final class AccessCheckJob implements Job {
     public Watch watch(Runnable check) {
         Watch watch = new Watch(check);
         running.add(watch);
+        watch.client.ifPresent(request -> outermost.putIfAbsent(request, watch));
         return watch;
+    }
+
+    /** Also runs this check until the watched request of this thread ends, or reads its next file. */
+    public void watchRead(Runnable check) {
+        Client.current().map(outermost::get).ifPresent(watch -> watch.readCheck = check);
     }
 
     @Override
@@ -90,6 +100,7 @@ public final class AccessCheckJob implements Job {
     private static void check(Watch watch) {
         try {
             watch.check.run();
+            watch.readCheck.run();
         } catch (ProblemException e) {
             if (ACCESS_DENIED.contains(e.problem().status()) || UPLOAD_LOCKED.matches(e)) {
                 watch.cancel(e);

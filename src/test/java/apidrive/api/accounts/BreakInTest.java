@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import apidrive.api.s3.TestS3;
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
 import apidrive.directory.review.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.testing.Reply;
@@ -134,6 +135,16 @@ class BreakInTest {
 
         stranger.get(stolen + "/").is(404);
         stranger.get(honest + "/").is(200);
+    }
+
+    @Test
+    void a_later_change_does_not_hide_which_credential_made_a_link() {
+        Document link = share(stranger.bearer(credential(ada, "app-password")), name + "/");
+
+        ada.ok("PATCH", "/api/drive/shares/" + link.text("Id").orElseThrow(), "MaxDownloads", 5);
+
+        assertThat(ada.get(REVIEW + "?kind=share").all("Entries.CredentialKind"))
+                .containsExactly("password", "app-password");
     }
 
     @Test

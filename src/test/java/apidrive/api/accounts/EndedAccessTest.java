@@ -155,24 +155,29 @@ class EndedAccessTest {
             String session = bearer(jwt(invite(admin, "eve")));
             Map<String, Socket> downloads = beginDownloads(s3);
             downloads.put("revoked token", begin(FILES + "bea/box/a", bearer(revoked)));
+            TestClient member = invite(admin, "fay");
+            createGroup(admin, "readers", "fay:viewer");
+            share(bea, "bea/box/", "With", "readers");
+            downloads.put("removed member", begin(FILES + "bea/box/a", bearer(credential(member, "token"))));
             Socket honestDownload = begin(FILES + "bea/box/a", honest);
             Map<String, Socket> uploads = beginUploads(s3);
             uploads.put("disabled account", beginUpload(FILES + "dee/a", disabled));
             uploads.put("session", beginUpload(FILES + "eve/a", session));
             uploads.put("stranger's object", beginUpload("POST", OBJECTS, ""));
             uploads.put("stranger's file", beginUpload(FILES + "public/stranger", ""));
-            Socket resumable = beginUpload("PATCH", createResumable(bea), honest + TUS_PART);
+            Socket resumable = beginUpload("PATCH", createResumable(bea), TUS_PART);
             Socket honestUpload = beginUpload(FILES + "public/signed-in", honest);
 
             lock(admin, "bea");
             stranger.bearer(revoked).ok("DELETE", "/api/drive/session");
             admin.ok("PUT", "/api/admin/accounts/dee", "IsDisabled", true);
             reset(admin, "eve");
+            admin.ok("DELETE", "/api/admin/accounts/readers/members/fay");
+            assertThat(statusAfter(resumable, 0)).endsWith(" 423");  // before the policy would end it too
             admin.ok("PUT", "/api/admin/policy", "PublicAccess", "read");
 
             assertThat(uploads).allSatisfy((name, upload) ->
                     assertThat(statusAfter(upload, 0)).as(name).containsPattern(" 40[134]"));
-            assertThat(statusAfter(resumable, 0)).endsWith(" 423");
             assertThat(downloads).allSatisfy(EndedAccessTest::awaitEnd);
             assertThat(statusAfter(honestUpload, LARGE)).endsWith(" 201");
             try (honestDownload) {

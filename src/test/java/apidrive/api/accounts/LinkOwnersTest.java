@@ -106,7 +106,8 @@ class LinkOwnersTest {
 
         assertThat(ofGroup).hasSize(1);
         ada.json("POST", SHARES + "/hand-over", "Ids", personal).is(404);
-        tom.json("POST", SHARES + "/hand-over", "Ids", ofGroup, "To", team).is(404);
+        tom.json("POST", SHARES + "/hand-over", "Ids", ofGroup).is(404);
+        ada.json("POST", SHARES + "/hand-over", "Ids", ofGroup, "To", team).is(403);
         stranger.bearer(credential(ada, "token")).json("POST", SHARES + "/hand-over", "Ids", ofGroup).is(403);
     }
 

@@ -133,19 +133,19 @@ class RecentSignInTest {
     }
 
     @Test
-    void an_administrators_link_does_not_become_the_operators() {
+    void an_administrators_link_is_no_sign_in_and_ends_with_the_password() {
         TestClient link = sessionOf(tokenOf(boss.ok("POST", "/api/admin/links", "Name", "command line")));
-        assertAsksForSignIn(bearer(createToken(link, "token")).post(JOIN_TOKENS));
-
-        setSignInAge(node, name + "'s link \"command line\"", TOO_OLD);
-
         assertAsksForSignIn(link.post(JOIN_TOKENS));
+
+        TestAccounts.reset(administrator(node), name);
+
+        link.get("/api/admin/accounts").is(401);
     }
 
     @Test
     void the_logs_name_tokens_and_links_after_their_maker() {
         TestClient link = sessionOf(tokenOf(boss.ok("POST", "/api/admin/links", "Name", "bob")));
-        TestClient token = bearer(link.json("POST", "/api/admin/tokens", "Name", "bob").one("Token"));
+        TestClient token = bearer(boss.json("POST", "/api/admin/tokens", "Name", "bob").one("Token"));
 
         link.write("/api/drive/files/bob/contract", "forged");
         token.write("/api/drive/files/bob/contract", "forged again");
@@ -153,7 +153,7 @@ class RecentSignInTest {
         assertThat(node.directory().texts("SELECT actor FROM directory.change JOIN directory.space USING (space) "
                 + "WHERE name = 'bob'")).containsOnly(name + "'s link \"bob\"", name + "'s token \"bob\"");
         assertThat(node.directory().texts("SELECT action FROM directory.audit WHERE actor = ?",
-                name + "'s link \"bob\"")).containsOnly("sign-in", "create-token");
+                name + "'s link \"bob\"")).containsOnly("sign-in");
     }
 
     private static void assertAsksForSignIn(Reply reply) {

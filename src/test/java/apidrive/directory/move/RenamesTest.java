@@ -34,7 +34,8 @@ class RenamesTest extends RowsOnly {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a.TMP", "~WRD0001", "a.sb-1f2e3d4c-AbCdEf", ".goutputstream-X1Y2Z3", "a___jb_tmp___"})
+    @ValueSource(strings = {"a.TMP", "~WRD0001", "a.sb-1f2e3d4c-AbCdEf", ".goutputstream-X1Y2Z3", "a___jb_tmp___",
+        "a.filepart", "a.part", "a.1f2e3d4c.partial"})
     void a_temporary_file_continues_the_document_that_was_just_deleted(String temporary) {
         put(ada, "ada/a", 1);
         share(ada, "ada/a", bob);
