@@ -103,13 +103,18 @@ class StolenLaptopTest {
     @Test
     void a_wipe_waits_for_one_year() {
         admin.post(pathOf("device") + "/wipe").is(204);
-        admin.post("/api/admin/jobs/sessions/run").is(204);
-        app.post(CHECK, "token=" + laptop).is(200);
+        String age = "UPDATE directory.device_wipe SET created_at = created_at - interval '%d months'";
+        node.directory().execute(age.formatted(2));
+        String phone = connect();
+        admin.post(pathOf("device") + "/wipe").is(204);
 
-        node.directory().execute("UPDATE directory.device_wipe SET created_at = now() - interval '13 months'");
-        admin.post("/api/admin/jobs/sessions/run").is(204);
+        node.directory().execute(age.formatted(11));
 
-        Awaitility.await().untilAsserted(() -> app.post(CHECK, "token=" + laptop).is(404));
+        Awaitility.await().untilAsserted(() -> {
+            admin.post("/api/admin/jobs/sessions/run").is(204);  // does nothing while the job is running
+            app.post(CHECK, "token=" + laptop).is(404);
+        });
+        app.post(CHECK, "token=" + phone).is(200);
     }
 
     private String connect() {
