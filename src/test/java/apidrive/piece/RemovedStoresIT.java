@@ -77,6 +77,22 @@ class RemovedStoresIT {
     }
 
     @Test
+    void choosing_the_servers_brings_back_a_file_that_a_removed_store_withholds() {
+        space.setPolicy(ONE_COPY);
+        space.pass(MINUTE);
+        assertThat(intruders.keys()).isNotEmpty();
+        space.remove(intruders);
+        intruders.loseAll();
+
+        space.addServer();
+        space.setPolicy(StoragePolicy.DEFAULT);
+        space.pass(MINUTE);
+        loseChunks();
+
+        assertThat(space.read(file)).isEqualTo(DATA);
+    }
+
+    @Test
     void a_move_takes_a_withheld_file_from_the_store_that_had_it_before() {
         FaultyStore honest = space.addStore();
         intruders.isOff = true;
