@@ -155,7 +155,7 @@ public final class UploadResource {
         return Response.noContent().build();
     }
 
-    /** An upload by a token of the drive has no quota, and no account whose reset would end it. */
+    /** An upload by a token of the drive has no quota, and no account whose lock would end it. */
     private void requireTokenIfUnlimited(String id, HttpServletRequest request) {
         if (uploads.owner(id).equals(Owner.OPERATOR) && !authenticator.owner(request).equals(Owner.OPERATOR)) {
             throw FORBIDDEN.because("this upload was created with a token of the drive; send one with each part");

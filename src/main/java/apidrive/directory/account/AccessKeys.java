@@ -55,7 +55,7 @@ public final class AccessKeys {
 
     /**
      * Returns a key; empty if it is unknown or has ended, its account is disabled or has left the key's group, or the
-     * master key has changed. Throws BUSY while the account is being reset.
+     * master key has changed.
      */
     public Optional<Key> find(String id) {
         return Optional.of(id).filter(ID.asMatchPredicate()).map(UUID::fromString)

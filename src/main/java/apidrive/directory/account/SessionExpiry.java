@@ -7,7 +7,7 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.directory.origin.Origins;
 
-/** Deletes expired credentials, sessions, lock-outs, audit rows and origins of the policy. */
+/** Deletes expired credentials, sessions and lock-outs, and after a year audit rows, origins and wipes. */
 public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 

@@ -1,7 +1,6 @@
 package apidrive.directory.origin;
 
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.SECOND_FACTOR;
 
 import java.util.Arrays;
 

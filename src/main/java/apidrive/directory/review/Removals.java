@@ -2,7 +2,6 @@ package apidrive.directory.review;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.SECOND_FACTOR;
 
 import java.sql.Connection;
 import java.sql.SQLException;

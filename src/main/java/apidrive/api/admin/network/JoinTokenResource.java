@@ -33,7 +33,7 @@ public final class JoinTokenResource {
 
     /**
      * Creates a token for a node with the {@code Role} full, the default, or storage. Throws FORBIDDEN if the operator
-     * has turned this off: a full node controls the directory, and no reset can take that back.
+     * has turned this off: a full node controls the directory, and locking an account cannot take that back.
      */
     @POST
     public Document create(Document body, @Context HttpServletRequest request) {
