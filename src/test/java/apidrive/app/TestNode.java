@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
+import apidrive.app.jetty.ErrorPage;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
@@ -121,6 +122,7 @@ public final class TestNode implements AutoCloseable {
         filter = listener.filter();
         context.addServlet(DefaultServlet.class, "/");
         server.setHandler(context);
+        server.setErrorHandler(new ErrorPage());
         server.setRequestLog((request, response) ->
                 requests.computeIfAbsent(request.getHttpURI().getPath(), path -> new LongAdder())
                 .increment());

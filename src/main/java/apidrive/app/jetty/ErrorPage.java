@@ -9,10 +9,16 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Jetty's own error page, without content negotiation. Jetty writes it before any queue of the node, and would look up
  * each of thousands of names in {@code Accept-Charset}.
+ *
+ * <p>If the connection ends with the page, the page says so (RFC 9112 §9.6). Jetty omits that header when it cannot
+ * parse the request line, and the client's next request on the connection would get no answer.
  */
-final class ErrorPage extends ErrorHandler {
+public final class ErrorPage extends ErrorHandler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        if (!request.getConnectionMetaData().isPersistent()) {
+            response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
+        }
         return super.handle(new Request.Wrapper(request) {
             @Override
             public HttpFields getHeaders() {
