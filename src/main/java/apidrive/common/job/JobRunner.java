@@ -97,7 +97,7 @@ public final class JobRunner implements AutoCloseable {
         }
     }
 
-    /** Runs the job's next step now, unless a step is running. Returns false if there is no such job. */
+    /** Runs the job's next step now, or as soon as its running step ends. Returns false if there is no such job. */
     public boolean runNow(String name) {
         synchronized (jobs) {
             Optional<ScheduledJob> found = jobs.stream()
@@ -127,6 +127,7 @@ public final class JobRunner implements AutoCloseable {
         private Duration pause = FIRST_PAUSE;
         private Future<?> next;
         private boolean isDue;  // cleared when a step starts, so a step that was scheduled twice runs once
+        private boolean isRequested;  // by runNow, since the last step started
 
         ScheduledJob(Job job, InstantSource time) {
             this.job = job;
@@ -134,7 +135,8 @@ public final class JobRunner implements AutoCloseable {
             this.status = Status.ofNew(job);
         }
 
-        synchronized void schedule(Duration wait) {
+        synchronized void schedule(Duration usualWait) {
+            Duration wait = isRequested ? Duration.ZERO : usualWait;
             try {
                 status = status.withNextRun(clock.instant().plus(wait));
                 isDue = true;
@@ -145,6 +147,7 @@ public final class JobRunner implements AutoCloseable {
         }
 
         synchronized void scheduleNow() {
+            isRequested = true;
             if (isDue) {
                 next.cancel(false);
                 schedule(Duration.ZERO);
@@ -177,6 +180,7 @@ public final class JobRunner implements AutoCloseable {
             boolean wasDue = isDue;
             if (wasDue) {
                 isDue = false;
+                isRequested = false;
                 status = status.withStart(now);
             }
             return wasDue;

@@ -128,8 +128,6 @@ class JobRunnerTest {
         Awaitility.await().until(() -> status("told").isRunning());
         assertThat(runner.runNow("told")).isTrue();
         release.countDown();
-        Awaitility.await().until(() -> status("told").nextRun().isPresent());
-        assertThat(status("told").nextRun()).contains(NOON.plus(NEVER));
         for (int i = 0; i < 50; i++) {
             runner.runNow("told");
         }
@@ -138,6 +136,23 @@ class JobRunnerTest {
         Awaitility.await().until(() -> status("told").nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
         assertThat(maxConcurrent).hasValue(1);
         assertThat(runner.runNow("unknown")).isFalse();
+    }
+
+    @Test
+    void requests_during_a_step_start_one_more_step() {
+        CountDownLatch release = new CountDownLatch(1);
+        runner.start(job("told", now -> {
+            hold(release);
+            return NEVER;
+        }));
+        Awaitility.await().until(() -> status("told").isRunning());
+
+        runner.runNow("told");
+        runner.runNow("told");
+        release.countDown();
+
+        Awaitility.await().until(() -> status("told").nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
+        assertThat(status("told").steps()).isEqualTo(2);
     }
 
     private JobRunner.Status status(String name) {

@@ -109,11 +109,9 @@ class StolenLaptopTest {
         admin.post(pathOf("device") + "/wipe").is(204);
 
         node.directory().execute(age.formatted(11));
+        admin.post("/api/admin/jobs/sessions/run").is(204);
 
-        Awaitility.await().untilAsserted(() -> {
-            admin.post("/api/admin/jobs/sessions/run").is(204);  // does nothing while the job is running
-            app.post(CHECK, "token=" + laptop).is(404);
-        });
+        Awaitility.await().untilAsserted(() -> app.post(CHECK, "token=" + laptop).is(404));
         app.post(CHECK, "token=" + phone).is(200);
     }
 
