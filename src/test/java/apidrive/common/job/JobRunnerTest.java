@@ -128,12 +128,14 @@ class JobRunnerTest {
         Awaitility.await().until(() -> status("told").isRunning());
         assertThat(runner.runNow("told")).isTrue();
         release.countDown();
+        awaitIdle("told");
+        long steps = status("told").steps();
         for (int i = 0; i < 50; i++) {
             runner.runNow("told");
         }
 
-        Awaitility.await().untilAsserted(() -> assertThat(status("told").steps()).isGreaterThan(1));
-        Awaitility.await().until(() -> status("told").nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
+        Awaitility.await().untilAsserted(() -> assertThat(status("told").steps()).isGreaterThan(steps));
+        awaitIdle("told");
         assertThat(maxConcurrent).hasValue(1);
         assertThat(runner.runNow("unknown")).isFalse();
     }
@@ -151,8 +153,12 @@ class JobRunnerTest {
         runner.runNow("told");
         release.countDown();
 
-        Awaitility.await().until(() -> status("told").nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
+        awaitIdle("told");
         assertThat(status("told").steps()).isEqualTo(2);
+    }
+
+    private void awaitIdle(String name) {
+        Awaitility.await().until(() -> status(name).nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
     }
 
     private JobRunner.Status status(String name) {
