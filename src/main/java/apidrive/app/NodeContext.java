@@ -6,6 +6,7 @@ import apidrive.chunk.LeaseClock;
 import apidrive.cluster.release.DirectoryEpochs;
 import apidrive.cluster.release.PostgresDirectoryEpochs;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.health.HealthChecks;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Disk;
@@ -16,7 +17,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
 /**
- * The settings, keys, databases, clocks and metric registry that all modules of a node share.
+ * The settings, keys, databases, clocks, metrics and health checks that all modules of a node share.
  *
  * @param database          this node's own database
  * @param directory         the way to the directory, which may be away at any time, also while the node starts
@@ -25,14 +26,14 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * @param leaseClock        the node's running time, in which leases expire
  */
 record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
-        Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
+        Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics, HealthChecks health) {
 
     static NodeContext create(NodeConfig config, NodeDatabase pools, Database database) {
         NodeKeys keys = NodeKeys.start(config, database);
         DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory());
         return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks());
     }
 
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */

@@ -36,6 +36,7 @@ import apidrive.cluster.release.DirectorySignature.Purpose;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.health.HealthChecks;
 import apidrive.common.config.Settings;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -222,7 +223,7 @@ class ServerStoresIT extends ByteStoreContract {
         NodeContext context = new NodeContext(config, keys, database,
                 new DirectoryModule(config, keys, database, unused),
                 new Spaces(database), new ExternalDisk(), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks());
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
         OPENED.add(peers);
         return new ServerStores(new PieceTable(database, context.disk(), config.chunks().slots(), () -> true),

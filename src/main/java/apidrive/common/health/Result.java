@@ -1,0 +1,13 @@
+package apidrive.common.health;
+
+/** The result of a {@link Check}, from the best to the worst. */
+public enum Result {
+    /** The check has run lately, and found nothing wrong. */
+    OK,
+    /** Something needs attention, but can wait until tomorrow. */
+    WARNING,
+    /** The check has failed, or has not run lately. */
+    UNKNOWN,
+    /** Data is unreadable, or the drive cannot do its work. */
+    CRITICAL
+}
