@@ -15,27 +15,6 @@ groups:
       - record: apidrive:servers:sum
         expr: sum by (job, node, instance) (apidrive_peers{job="apidrive"})
 
-      # A chunk cannot have more copies than there are servers, so a single node lacks none.
-      - record: apidrive:chunks_lacking_copies:sum
-        expr: >-
-          sum by (job, node, instance) (
-            apidrive_copies_chunks{job="apidrive", known="0", wanted=~"[1-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 0
-            or
-            apidrive_copies_chunks{job="apidrive", known="1", wanted=~"[2-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 1
-            or
-            apidrive_copies_chunks{job="apidrive", known="2", wanted=~"[3-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 2
-            or
-            apidrive_copies_chunks{job="apidrive", known="3", wanted=~"[4-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 3
-            or
-            apidrive_copies_chunks{job="apidrive", known="4", wanted=~"[5-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 4
-            or
-            apidrive_copies_chunks{job="apidrive", known="5", wanted=~"[6-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 5
-            or
-            apidrive_copies_chunks{job="apidrive", known="6", wanted=~"[7-8]|unknown"} and on (job, node, instance) apidrive:servers:sum > 6
-            or
-            apidrive_copies_chunks{job="apidrive", known="7", wanted=~"8|unknown"} and on (job, node, instance) apidrive:servers:sum > 7
-          )
-
       # Excludes chunks that are meant to have one copy, and nodes without peers.
       - record: apidrive:chunks_with_one_copy:sum
         expr: >-
@@ -66,34 +45,56 @@ groups:
           summary: "{{ $labels.node }} cannot store or serve files"
           action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
-      # One alert for the drive, because all full nodes lose the directory together. A failover takes less than a minute.
-      - alert: ApiDriveDirectoryAway
-        expr: count by (job, state) (apidrive_directory_state{job="apidrive", state!~"up|storage-node"} == 1)
+      # The drive's own health checks: 0 ok, 1 warning, 2 unknown, 3 critical. All full nodes report the same checks, so
+      # each alerts once. A storage node knows nothing of the directory.
+      - record: apidrive:health_check:max
+        expr: >-
+          max by (job, check, problem) (
+            apidrive_health_check{job="apidrive", check!="directory"} >= 0
+            or apidrive_health_check{job="apidrive", check="directory"} != 2
+          )
+
+      # A failover takes less than a minute.
+      - alert: ApiDriveCritical
+        expr: apidrive:health_check:max == 3
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "Files and accounts are unavailable on {{ $value }} nodes; the directory is {{ $labels.state }}"
-          action: "GET /health/ready on a node says what happened and what to do. See 'When the directory is away' in operations.md."
+          summary: "The drive needs you now: {{ $labels.problem }}"
+          action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
 
-      - alert: ApiDriveNoDump
-        expr: >-
-          max by (job) (
-            apidrive_directory_undumped_seconds{job="apidrive"} > 600
-            and on (job, node, instance) apidrive_directory_dump_copies{job="apidrive"} == 0
-          )
-        labels: {severity: page}
-        annotations:
-          summary: "The directory has had no dump for {{ $value | humanizeDuration }}"
-          action: "If the directory is lost now, so are all files. Check the job directory-dump on the admin page, and the log."
-
-      # Dumps follow changes within an hour.
-      - alert: ApiDriveDumpOverdue
-        expr: max by (job) (apidrive_directory_undumped_seconds{job="apidrive"} > 2 * 3600)
-        for: 5m
+      - alert: ApiDriveHealthUnknown
+        expr: apidrive:health_check:max == 2
+        for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "Changes of the last {{ $value | humanizeDuration }} are in no dump"
-          action: "If the directory is lost now, so are these changes. Check the job directory-dump on the admin page, and the log."
+          summary: "The health of the drive is unknown, because the check {{ $labels.check }} has no result"
+          action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+
+      - alert: ApiDriveWarning
+        expr: apidrive:health_check:max{check!~"backup|pieces|stores"} == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The drive needs attention: {{ $labels.problem }}"
+          action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+
+      - alert: ApiDriveNoBackup
+        expr: apidrive:health_check:max{check="backup"} == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The last backup has failed, or there has been none for two days"
+          action: "Open Settings, Backups on the admin page: it shows why the last run failed, or lets you set up backups."
+
+      # A desktop member may sleep overnight, and repair waits 12 hours for it.
+      - alert: ApiDrivePiecesMissing
+        expr: apidrive:health_check:max{check="pieces"} == 1
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "Pieces of files have been missing for a day"
+          action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
 
       # Fires for a directory that has standbys, or had synchronous ones within the last day.
       - alert: ApiDriveCommitsNotSynchronous
@@ -147,14 +148,6 @@ groups:
           summary: "{{ $labels.instance }} answers 503 to {{ $value | humanizePercentage }} of its requests"
           action: "A queue is full or the database is down: GET /health/ready shows which. Then check PostgreSQL's log and disks."
 
-      - alert: ApiDriveSlotsLow
-        expr: max by (job, node) (apidrive:slots_free:ratio < 0.1)
-        for: 15m
-        labels: {severity: ticket}
-        annotations:
-          summary: "{{ $labels.node }} has {{ $value | humanizePercentage }} of its slots free"
-          action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add nodes until there are more nodes than copies."
-
       - alert: ApiDriveSlotsFullSoon
         expr: >-
           max by (job, node) (
@@ -167,22 +160,6 @@ groups:
         annotations:
           summary: "{{ $labels.node }} will have no free slot within four days, at the pace of the last six hours"
           action: "Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies."
-
-      - alert: ApiDriveFull
-        expr: max by (job, node) (apidrive_slots_used{job="apidrive"} >= apidrive_slots_offered{job="apidrive"})
-        for: 5m
-        labels: {severity: page}
-        annotations:
-          summary: "{{ $labels.node }} has no free slot: new chunks are answered 507"
-          action: "Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies. Reads and expiry continue."
-
-      - alert: ApiDriveDiskLow
-        expr: max by (job, node) (apidrive_disk_low{job="apidrive"} == 1)
-        for: 2m
-        labels: {severity: page}
-        annotations:
-          summary: "The disk of {{ $labels.node }} is full or nearly full"
-          action: "Delete files and empty the trash, or give the database more disk space. Never delete files of PostgreSQL."
 
       - alert: ApiDriveChunksDamaged
         expr: increase(apidrive_chunks_damaged_total{job="apidrive"}[1h]) > 0
@@ -245,19 +222,6 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
           action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and APIDRIVE_UPLOADS."
 
-      # Tolerates ten seconds' worth of writes, whose copies may still be in transit.
-      - alert: ApiDriveUnderReplicated
-        expr: >-
-          max by (job, node) (
-            apidrive:chunks_lacking_copies:sum
-            > on (job, node, instance) 10 * rate(apidrive_store_seconds_count{job="apidrive"}[10m])
-          )
-        for: 1h
-        labels: {severity: ticket}
-        annotations:
-          summary: "{{ $value }} chunks have fewer copies than wanted, according to {{ $labels.node }}; copies have been missing for an hour"
-          action: "Restart or forget servers that are down. If all are up, check free slots, APIDRIVE_REPAIR_RATE and the heal queue on the admin page."
-
       # Does not fire while copies are being made, for example on a second node that has just joined.
       - alert: ApiDriveOneCopyLeft
         expr: >-
@@ -279,29 +243,6 @@ groups:
         annotations:
           summary: "{{ $value }} chunks are on no server that {{ $labels.node }} can reach"
           action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
-
-      # The status is computed every 10 seconds, plus 30 seconds for each million chunks. The alert allows 90 seconds, plus
-      # 90 for each full million.
-      - alert: ApiDriveReplicationStatusOld
-        expr: >-
-          max by (job, node) (
-            apidrive_replication_status_age_seconds{job="apidrive"} > on (job, node, instance) 3 * 30 * (1 + floor(
-            (sum by (job, node, instance) (apidrive_copies_chunks{job="apidrive"}) or 0 * sum by (job, node, instance) (up{job="apidrive"})) / 1e6))
-          )
-        for: 5m
-        labels: {severity: ticket}
-        annotations:
-          summary: "The replication status of {{ $labels.node }} is {{ $value | humanizeDuration }} old"
-          action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
-
-      # A desktop member may sleep overnight, and repair waits 12 hours for it.
-      - alert: ApiDrivePiecesMissing
-        expr: max by (job) (apidrive_stripes_degraded{job="apidrive"} > 0)
-        for: 1d
-        labels: {severity: ticket}
-        annotations:
-          summary: "{{ $value }} stripes lack a piece; pieces have been missing for a day"
-          action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
 
       - alert: ApiDriveStripesUnreadable
         expr: max by (job) (apidrive_stripes_unreadable{job="apidrive"} > 0)

@@ -57,6 +57,7 @@
       <item name="Public access" href="write-access.html"/>
       <item name="Strangers" href="strangers.html"/>
       <item name="Backup" href="backup.html"/>
+      <item name="Is my drive healthy?" href="health.html"/>
       <item name="Operations" href="operations.html"/>
       <item name="Upgrades" href="upgrades.html"/>
       <item name="What stays compatible" href="compatibility.html"/>

@@ -3,7 +3,7 @@
 /** Updates `shown` to match `fresh`, and consumes `fresh`. Elements are matched by data-key, at any position. */
 export function morph(shown, fresh) {
   for (const { name } of [...shown.attributes]) {
-    if (!fresh.hasAttribute(name)) {
+    if (!fresh.hasAttribute(name) && name !== 'open') { // the reader opens and closes details
       shown.removeAttribute(name);
     }
   }

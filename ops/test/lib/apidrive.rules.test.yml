@@ -41,62 +41,6 @@ tests:
               summary: a cannot store or serve files
               action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
-  - name: a failover, then a directory that stays away; a storage node never has one
-    interval: 1m
-    input_series:
-      - series: apidrive_directory_state{job="apidrive", instance="a", node="a", state="unreachable"}
-        values: 0x2 1 0x4 1x10
-      - series: apidrive_directory_state{job="apidrive", instance="b", node="b", state="unreachable"}
-        values: 0x2 1 0x4 1x10
-      - series: apidrive_directory_state{job="apidrive", instance="c", node="c", state="storage-node"}
-        values: 1x20
-      - series: apidrive_directory_state{job="apidrive", instance="a", node="a", state="up"}
-        values: 1x2 0 1x4 0x10
-    alert_rule_test:
-      - {eval_time: 5m, alertname: ApiDriveDirectoryAway}
-      - eval_time: 13m
-        alertname: ApiDriveDirectoryAway
-        exp_alerts:
-          - exp_labels: {job: apidrive, state: unreachable, severity: page}
-            exp_annotations:
-              summary: Files and accounts are unavailable on 2 nodes; the directory is unreachable
-              action: "GET /health/ready on a node says what happened and what to do. See 'When the directory is away' in operations.md."
-
-  - name: a new drive that gets no dump
-    interval: 1m
-    input_series:
-      - series: apidrive_directory_undumped_seconds{job="apidrive", instance="a", node="a"}
-        values: 0+60x20
-      - series: apidrive_directory_dump_copies{job="apidrive", instance="a", node="a"}
-        values: 0x20
-    alert_rule_test:
-      - {eval_time: 5m, alertname: ApiDriveNoDump}
-      - eval_time: 15m
-        alertname: ApiDriveNoDump
-        exp_alerts:
-          - exp_labels: {job: apidrive, severity: page}
-            exp_annotations:
-              summary: The directory has had no dump for 15m 0s
-              action: "If the directory is lost now, so are all files. Check the job directory-dump on the admin page, and the log."
-
-  - name: dumps that stop
-    interval: 1m
-    input_series:
-      - series: apidrive_directory_undumped_seconds{job="apidrive", instance="a", node="a"}
-        values: 0+60x140
-      - series: apidrive_directory_dump_copies{job="apidrive", instance="a", node="a"}
-        values: 3x140
-    alert_rule_test:
-      - {eval_time: 70m, alertname: ApiDriveNoDump}
-      - {eval_time: 70m, alertname: ApiDriveDumpOverdue}
-      - eval_time: 130m
-        alertname: ApiDriveDumpOverdue
-        exp_alerts:
-          - exp_labels: {job: apidrive, severity: ticket}
-            exp_annotations:
-              summary: Changes of the last 2h 10m 0s are in no dump
-              action: "If the directory is lost now, so are these changes. Check the job directory-dump on the admin page, and the log."
-
   - name: a directory without standbys
     interval: 1m
     input_series:
@@ -172,26 +116,6 @@ tests:
             exp_annotations:
               summary: The primary of the directory has failed 3 times in 24 hours
               action: "The view Servers of the admin page lists the failovers. Check the logs, disks and network of those servers."
-
-  - name: two WARs on one database that is nearly full
-    interval: 1m
-    input_series:
-      - series: apidrive_slots_offered{job="apidrive", instance="a1", node="a"}
-        values: 100x30
-      - series: apidrive_slots_used{job="apidrive", instance="a1", node="a"}
-        values: 95x30
-      - series: apidrive_slots_offered{job="apidrive", instance="a2", node="a"}
-        values: 100x30
-      - series: apidrive_slots_used{job="apidrive", instance="a2", node="a"}
-        values: 95x30
-    alert_rule_test:
-      - eval_time: 20m
-        alertname: ApiDriveSlotsLow
-        exp_alerts:
-          - exp_labels: {job: apidrive, node: a, severity: ticket}
-            exp_annotations:
-              summary: a has 5% of its slots free
-              action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add nodes until there are more nodes than copies."
 
   - name: a large node gets its second node, which takes hours to fill
     interval: 1m
@@ -299,20 +223,6 @@ tests:
       - series: apidrive_slots_offered{job="apidrive", instance="offers-none"}
         values: 0x600
     alert_rule_test:
-      - eval_time: 9h
-        alertname: ApiDriveSlotsLow
-        exp_alerts:
-          - exp_labels: {job: apidrive, node: full, severity: ticket}
-            exp_annotations:
-              summary: full has 0% of its slots free
-              action: Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add nodes until there are more nodes than copies.
-      - eval_time: 9h
-        alertname: ApiDriveFull
-        exp_alerts:
-          - exp_labels: {job: apidrive, node: full, severity: page}
-            exp_annotations:
-              summary: "full has no free slot: new chunks are answered 507"
-              action: Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies. Reads and expiry continue.
       - eval_time: 9h
         alertname: ApiDriveSlotsFullSoon
         exp_alerts:
@@ -445,91 +355,6 @@ tests:
               summary: a uses 95% of its heap
               action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and APIDRIVE_UPLOADS.
 
-  - name: missing copies with three servers, with a dead server, in transit, and on a single node
-    interval: 1m
-    input_series:
-      - series: apidrive_peers{job="apidrive", instance="lacks", node="lacks", observed="alive"}
-        values: 2x120
-      - series: apidrive_peers{job="apidrive", instance="lacks", node="lacks", observed="dead"}
-        values: 1x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="3", known="2"}
-        values: 40x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="unknown", known="2"}
-        values: 2x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="3", known="3"}
-        values: 900x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="1", known="1"}
-        values: 5x120
-      - series: apidrive_store_seconds_count{job="apidrive", instance="lacks", node="lacks"}
-        values: 0+60x120
-      - series: apidrive_peers{job="apidrive", instance="heals", node="heals", observed="alive"}
-        values: 3x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="heals", node="heals", wanted="3", known="2"}
-        values: 100x50 stale
-      - series: apidrive_store_seconds_count{job="apidrive", instance="heals", node="heals"}
-        values: 0x120
-      - series: apidrive_peers{job="apidrive", instance="busy", node="busy", observed="alive"}
-        values: 3x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="busy", node="busy", wanted="3", known="1"}
-        values: 90x120
-      - series: apidrive_store_seconds_count{job="apidrive", instance="busy", node="busy"}
-        values: 0+600x120
-      - series: apidrive_peers{job="apidrive", instance="alone", node="alone", observed="alive"}
-        values: 1x120
-      - series: apidrive_copies_chunks{job="apidrive", instance="alone", node="alone", wanted="3", known="1"}
-        values: 70x120
-      - series: apidrive_store_seconds_count{job="apidrive", instance="alone", node="alone"}
-        values: 0x120
-    promql_expr_test:
-      - expr: apidrive:chunks_lacking_copies:sum
-        eval_time: 30m
-        exp_samples:
-          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="lacks", node="lacks"}', value: 42}
-          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="heals", node="heals"}', value: 100}
-          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="busy", node="busy"}', value: 90}
-    alert_rule_test:
-      - {eval_time: 55m, alertname: ApiDriveUnderReplicated}
-      - {eval_time: 100m, alertname: ApiDriveOneCopyLeft}
-      - {eval_time: 100m, alertname: ApiDriveNoCopyReachable}
-      - eval_time: 100m
-        alertname: ApiDriveUnderReplicated
-        exp_alerts:
-          - exp_labels: {job: apidrive, node: lacks, severity: ticket}
-            exp_annotations:
-              summary: 42 chunks have fewer copies than wanted, according to lacks; copies have been missing for an hour
-              action: "Restart or forget servers that are down. If all are up, check free slots, APIDRIVE_REPAIR_RATE and the heal queue on the admin page."
-
-  - name: one missing copy for each number of wanted copies
-    interval: 1m
-    input_series:
-      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
-        values: 8x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="1", known="0"}
-        values: 1x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="2", known="1"}
-        values: 10x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="2"}
-        values: 100x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="4", known="3"}
-        values: 1000x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="5", known="4"}
-        values: 10000x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="6", known="5"}
-        values: 100000x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="7", known="6"}
-        values: 1000000x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="8", known="7"}
-        values: 10000000x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="7", known="7"}
-        values: 3x5
-      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="4"}
-        values: 5x5
-    promql_expr_test:
-      - expr: apidrive:chunks_lacking_copies:sum
-        eval_time: 4m
-        exp_samples:
-          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="a", node="a"}', value: 11111111}
-
   - name: chunks with only one copy, and chunks with no reachable copy
     interval: 1m
     input_series:
@@ -565,56 +390,6 @@ tests:
               summary: 3 chunks are on no server that a can reach
               action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
 
-  - name: an old replication status with few, millions of and no chunks, and no status yet
-    interval: 1m
-    input_series:
-      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="few", node="few"}
-        values: 30x10 100x20
-      - series: apidrive_copies_chunks{job="apidrive", instance="few", node="few", wanted="3", known="3"}
-        values: 999999x30
-      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="many", node="many"}
-        values: 30x10 260x20
-      - series: apidrive_copies_chunks{job="apidrive", instance="many", node="many", wanted="3", known="3"}
-        values: 1500000x30
-      - series: apidrive_copies_chunks{job="apidrive", instance="many", node="many", wanted="1", known="1"}
-        values: 1500000x30
-      - series: up{job="apidrive", instance="empty", node="empty"}
-        values: 1x30
-      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="empty", node="empty"}
-        values: 30x10 100x20
-      - series: up{job="apidrive", instance="new", node="new"}
-        values: 1x30
-      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="new", node="new"}
-        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
-    alert_rule_test:
-      - {eval_time: 9m, alertname: ApiDriveReplicationStatusOld}
-      - eval_time: 20m
-        alertname: ApiDriveReplicationStatusOld
-        exp_alerts:
-          - exp_labels: {job: apidrive, node: few, severity: ticket}
-            exp_annotations:
-              summary: The replication status of few is 1m 40s old
-              action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
-          - exp_labels: {job: apidrive, node: empty, severity: ticket}
-            exp_annotations:
-              summary: The replication status of empty is 1m 40s old
-              action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
-
-  - name: a disk that is nearly full
-    interval: 1m
-    input_series:
-      - series: apidrive_disk_low{job="apidrive", instance="a", node="a"}
-        values: 0x4 1x5
-    alert_rule_test:
-      - {eval_time: 4m, alertname: ApiDriveDiskLow}
-      - eval_time: 9m
-        alertname: ApiDriveDiskLow
-        exp_alerts:
-          - exp_labels: {job: apidrive, node: a, severity: page}
-            exp_annotations:
-              summary: The disk of a is full or nearly full
-              action: "Delete files and empty the trash, or give the database more disk space. Never delete files of PostgreSQL."
-
   - name: stripes that lack pieces, and a node without the directory
     interval: 5m
     input_series:
@@ -625,14 +400,6 @@ tests:
       - series: apidrive_stripes_unreadable{job="apidrive", instance="b", node="b"}
         values: NaN NaN NaN NaN NaN NaN NaN NaN NaN
     alert_rule_test:
-      - {eval_time: 23h, alertname: ApiDrivePiecesMissing}
-      - eval_time: 25h
-        alertname: ApiDrivePiecesMissing
-        exp_alerts:
-          - exp_labels: {job: apidrive, severity: ticket}
-            exp_annotations:
-              summary: 7 stripes lack a piece; pieces have been missing for a day
-              action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
       - {eval_time: 10m, alertname: ApiDriveStripesUnreadable}
       - eval_time: 20m
         alertname: ApiDriveStripesUnreadable
@@ -642,3 +409,68 @@ tests:
               summary: 2 stripes lack too many pieces to be read
               action: "Bring the failing stores back: they have the only pieces. The view apidrive_view.incomplete_stripes names the spaces."
       - {eval_time: 40m, alertname: ApiDriveStripesUnreadable}
+
+  - name: a failover, then a directory that stays away; a storage node never has one
+    interval: 1m
+    input_series:
+      - series: apidrive_health_check{job="apidrive", instance="a", node="a", check="directory", problem="directory unavailable"}
+        values: 0x2 3x1 0x20 3x10
+      - series: apidrive_health_check{job="apidrive", instance="b", node="b", check="directory", problem="directory unavailable"}
+        values: 0x2 3x1 0x20 3x10
+      - series: apidrive_health_check{job="apidrive", instance="c", node="c", check="directory", problem="directory unavailable"}
+        values: 2x40
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ApiDriveCritical}
+      - {eval_time: 24m, alertname: ApiDriveHealthUnknown}
+      - eval_time: 30m
+        alertname: ApiDriveCritical
+        exp_alerts:
+          - exp_labels: {job: apidrive, check: directory, problem: directory unavailable, severity: page}
+            exp_annotations:
+              summary: "The drive needs you now: directory unavailable"
+              action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+
+  - name: a disk that is nearly full, copies that cannot be counted, no backup, and a desktop that stays off
+    interval: 1m
+    input_series:
+      - series: apidrive_health_check{job="apidrive", instance="a", node="a", check="disk", problem="disk full or nearly full"}
+        values: 1x30
+      - series: apidrive_health_check{job="apidrive", instance="a", node="a", check="copies", problem="copies missing"}
+        values: 2x30
+      - series: apidrive_health_check{job="apidrive", instance="b", node="b", check="copies", problem="copies missing"}
+        values: 0x30
+      - series: apidrive_health_check{job="apidrive", instance="a", node="a", check="backup", problem="no good backup"}
+        values: 1x70
+      - series: apidrive_health_check{job="apidrive", instance="a", node="a", check="pieces", problem="pieces missing"}
+        values: 1x1500
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ApiDriveHealthUnknown}
+      - {eval_time: 23h, alertname: ApiDrivePiecesMissing}
+      - eval_time: 20m
+        alertname: ApiDriveWarning
+        exp_alerts:
+          - exp_labels: {job: apidrive, check: disk, problem: disk full or nearly full, severity: ticket}
+            exp_annotations:
+              summary: "The drive needs attention: disk full or nearly full"
+              action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+      - eval_time: 20m
+        alertname: ApiDriveHealthUnknown
+        exp_alerts:
+          - exp_labels: {job: apidrive, check: copies, problem: copies missing, severity: ticket}
+            exp_annotations:
+              summary: "The health of the drive is unknown, because the check copies has no result"
+              action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+      - eval_time: 65m
+        alertname: ApiDriveNoBackup
+        exp_alerts:
+          - exp_labels: {job: apidrive, check: backup, problem: no good backup, severity: ticket}
+            exp_annotations:
+              summary: "The last backup has failed, or there has been none for two days"
+              action: "Open Settings, Backups on the admin page: it shows why the last run failed, or lets you set up backups."
+      - eval_time: 1450m
+        alertname: ApiDrivePiecesMissing
+        exp_alerts:
+          - exp_labels: {job: apidrive, check: pieces, problem: pieces missing, severity: ticket}
+            exp_annotations:
+              summary: "Pieces of files have been missing for a day"
+              action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."

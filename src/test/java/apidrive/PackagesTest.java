@@ -71,8 +71,9 @@ class PackagesTest {
             .should().onlyDependOnClassesThat().resideInAnyPackage("apidrive.client..", "apidrive.common.manifest",
                     "apidrive.common.name", "apidrive.common.tree", "apidrive.common.placement",
                     "apidrive.common.wire", "apidrive.common.net", "apidrive.common.problem", "apidrive.common.job",
-                    "apidrive.common.batch", "apidrive.common.text", "apidrive.common.os", "java..",
-                    "javax.crypto..", "javax.net..", "javax.xml.stream..", "picocli..", "com.fasterxml.jackson..");
+                    "apidrive.common.health", "apidrive.common.batch", "apidrive.common.text", "apidrive.common.os",
+                    "java..", "javax.crypto..", "javax.net..", "javax.xml.stream..", "picocli..",
+                    "com.fasterxml.jackson..");
 
     /** The launcher runs with few libraries; the classes of a node are loaded later, from the WAR. */
     @ArchTest

@@ -12,6 +12,7 @@ const INTERVAL = 3_000; // ms
 const PAUSE_FACTOR = 10; // an answer that takes one second is followed by a pause of ten
 const STATES = {
   safe: ['good', 'Safe'],
+  unknown: ['', 'Not checked yet'],
   unprotected: ['', 'No spare copy'],
   degraded: ['warn', 'At risk'],
   unreadable: ['bad', 'Unreadable'],

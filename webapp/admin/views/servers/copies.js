@@ -11,6 +11,9 @@ export function copiesCard(copies, members) {
   if (problem) {
     return state('warn', problem.title, problem.text, problem.progress);
   }
+  if (!copies.IsCounted) {
+    return copiesUnknown({ message: 'The servers have yet to count their copies. The overview says why.' });
+  }
   return state('good', 'No copies are missing', copies.Wanted === 1 ? 'Each file is on one server only.'
     : `A file usually has ${count(copies.Wanted)} copies.`);
 }

@@ -11,7 +11,7 @@ APIDRIVE_SMTP_PASSWORD_FILE=/etc/apidrive/smtp-password
 APIDRIVE_SMTP_FROM=drive@example.org`;
 
 /** Whether the last e-mail has failed. */
-export const isFailing = ({ Failure, SentAt }) =>
+const isFailing = ({ Failure, SentAt }) =>
   Failure !== null && (SentAt === null || new Date(Failure.At) > new Date(SentAt));
 
 export const mail = {

@@ -21,6 +21,7 @@ import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
 import apidrive.api.admin.drive.FsckResource;
 import apidrive.api.admin.drive.ReleaseResource;
+import apidrive.api.admin.health.DriveHealthResource;
 import apidrive.api.admin.network.HealResource;
 import apidrive.api.admin.network.HealTable;
 import apidrive.api.admin.network.NetworkResource;
@@ -41,6 +42,7 @@ import apidrive.chunk.postgres.PostgresPins;
 import apidrive.chunk.postgres.SlotCheck;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.fsck.Check;
+import apidrive.common.health.HealthChecks;
 import apidrive.common.job.JobRunner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -86,6 +88,7 @@ final class AdminModule implements AutoCloseable {
     private final DirectoryConnection connection;
     private final DirectoryStatusJob directoryStatus;
     private final SafetyMonitor safety;
+    private final HealthChecks health;
     private final JobLock lock;
     private final Audit audit;
     private final MetricHistory history;
@@ -108,7 +111,8 @@ final class AdminModule implements AutoCloseable {
         this.directoryStatus = new DirectoryStatusJob(connection);
         this.safety = new SafetyMonitor(connection, directoryModule.group(), storage.network().view(),
                 storage.network().membership().table(), config.network(),
-                () -> storage.replication().statusCollector().mayLackCopies(leaseClock.instant()));
+                () -> directoryModule.place(this::url), context.health());
+        this.health = context.health();
         this.lock = context.jobLock();
         this.audit = new Audit(connection, config.url());
         this.history = new MetricHistory(context.metrics());
@@ -127,6 +131,10 @@ final class AdminModule implements AutoCloseable {
 
     SafetyMonitor safety() {
         return safety;
+    }
+
+    MetricHistory history() {
+        return history;
     }
 
     void start() {
@@ -169,8 +177,8 @@ final class AdminModule implements AutoCloseable {
                 new StorageResource(inline, database, storage.objects().pins(), connection, disk),
                 new HistoryResource(history),
                 new JobResource(jobs, connection, lock, this::url, audit),
-                new DirectoryResource(connection, directoryStatus, lock, () -> directoryModule.place(this::url),
-                        safety, !config.network().isOpen()),
+                new DirectoryResource(connection, directoryStatus, lock, safety),
+                new DriveHealthResource(safety),
                 new SwitchResource(directoryModule.group(), safety::group, audit),
                 new ClientResource(database, traffic.quota(), traffic.limits(), clock, audit),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),
@@ -194,7 +202,7 @@ final class AdminModule implements AutoCloseable {
                         audit),
                 new RepairResource(network.view(), replication.repair(), isNeeded, pieces::count,
                         stored::scrubServers, replication.statusCollector(), storage.local().inventory(), jobs,
-                        audit, leaseClock, copies),
+                        audit, leaseClock, copies, health),
                 new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
                 new ObjectAdminResource(objects.reader(), objects.peers(), objects.pins(), replication.locator(),
                         copies, audit));

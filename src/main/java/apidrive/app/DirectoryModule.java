@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-import apidrive.api.admin.DirectoryResource.Place;
+import apidrive.api.admin.DirectoryPlace;
 import apidrive.app.database.DirectoryAddressRoute;
 import apidrive.app.database.DirectoryFinder;
 import apidrive.app.database.DirectoryLocation;
@@ -96,9 +96,9 @@ final class DirectoryModule implements AutoCloseable {
     }
 
     /** Says where the directory is. {@code urls} returns the URL of a node. */
-    Place place(Function<NodeId, String> urls) {
+    DirectoryPlace place(Function<NodeId, String> urls) {
         Optional<NodeId> host = location.host().map(NodeId::new);
-        return new Place(host, host.map(urls).map(url -> List.of(url.replaceFirst("^https?://", "")))
+        return new DirectoryPlace(host, host.map(urls).map(url -> List.of(url.replaceFirst("^https?://", "")))
                 .orElseGet(location::databaseServers), location.isInDatabaseOfAnyNode());
     }
 

@@ -23,6 +23,7 @@ import apidrive.api.s3.S3Storage;
 import apidrive.api.storage.WebhookResource;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.health.Topic;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
@@ -144,6 +145,7 @@ final class DriveModule implements AutoCloseable {
         NetworkCapacity capacity = objects.owners().networkCapacity();
         this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, disk, capacity,
                 config.chunks().slots() * Chunk.MAX_BYTES);
+        context.health().add(Topic.SMALL_FILES, inline::check);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
                 new StagedObjects(directory, database), objects.owners().limits(), objects.owners().accessChecks(),

@@ -87,6 +87,7 @@ public final class Node implements AutoCloseable {
     private final DriveModule drive;
     private final DumpModule dumps;
     private final AdminModule admin;
+    private final HealthModule health;
     private final KeyModule keys;
     private final WipedDiskFilter wipedDisk;
     private final BackupModule backup;
@@ -142,6 +143,7 @@ public final class Node implements AutoCloseable {
         this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
         this.dumps = new DumpModule(context, storage);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
+        this.health = new HealthModule(context, storage, admin, jobs);
         this.backup = new BackupModule(context, storage, pieces);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
@@ -246,6 +248,7 @@ public final class Node implements AutoCloseable {
             signOn.start(jobs);
             admin.startWithDirectory();
         }
+        health.start(jobs);
         registerMetrics(config);
         network.membership().start();
         if (isFullNode) {
@@ -305,6 +308,7 @@ public final class Node implements AutoCloseable {
         peerRoutes.addAll(owners.routes());
         peerRoutes.addAll(keys.routes());
         peerRoutes.addAll(policy.routes());
+        peerRoutes.addAll(health.routes());
         peerRoutes.addAll(stores.peerRoutes());
         if (network.isClosed()) {
             peerRoutes.add(replication.copyReporter());
@@ -353,6 +357,7 @@ public final class Node implements AutoCloseable {
         metrics.registerStores(pieces.problems());
         metrics.registerDirectory(context.directory().connection(), admin.directoryStatus(), context.jobLock());
         metrics.registerFailover(admin.safety(), context.clock());
+        metrics.registerHealth(context.health());
         metrics.registerJobs(jobs);
     }
 

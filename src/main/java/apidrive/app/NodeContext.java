@@ -33,7 +33,8 @@ record NodeContext(NodeConfig config, NodeKeys keys, Database database, Director
         DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory());
         return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks());
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+                new HealthChecks(config.url().getAuthority(), directory.connection()::isUp));
     }
 
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */

@@ -18,7 +18,11 @@ import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.member.RejectionReason;
 import apidrive.cluster.repair.RepairJobs;
 import apidrive.cluster.replication.write.ReplicatedWriter;
+import apidrive.common.health.Health;
+import apidrive.common.health.HealthChecks;
+import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
+import apidrive.common.job.SharedRun;
 import apidrive.common.sql.Disk;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.connection.DirectoryConnection;
@@ -26,6 +30,7 @@ import apidrive.directory.connection.DirectoryState;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.store.StoreProblemsJob;
 import apidrive.http.RequestMetrics;
+import com.google.common.base.Suppliers;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,6 +49,9 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
  * {@code PeerMetrics} and {@link ReplicationMetrics}.
  */
 final class NodeMetrics implements AutoCloseable {
+    private static final Duration QUERY_WAIT = Duration.ofSeconds(1);
+    private static final Duration ONE_SCRAPE = Duration.ofMillis(100);
+
     private final MeterRegistry registry;
     private final Readiness readiness;
     private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
@@ -146,12 +154,25 @@ final class NodeMetrics implements AutoCloseable {
 
     void registerFailover(SafetyMonitor safety, InstantSource clock) {
         gauge("apidrive.machines.may.fail", "Machines that may fail now without a loss or an operator",
-                safety::mayFail);
+                () -> safety.tolerance().mayFail());
         gauge("apidrive.directory.failovers", "Unplanned changes of the embedded primary in the last 24 hours",
                 () -> safety.group().map(group -> group.failuresSince(clock.instant().minus(Duration.ofDays(1))))
                         .orElse(0L));
         gauge("apidrive.directory.lag.bytes", "Log that the slowest embedded standby has yet to replay",
                 () -> safety.group().flatMap(GroupStatus::maxLag).map(Long::doubleValue).orElse(Double.NaN));
+    }
+
+    /** Registers the health, and each check. The labels are fixed, because anybody may read the metrics. */
+    void registerHealth(HealthChecks checks) {
+        String results = ": 0 ok, 1 warning, 2 unknown, 3 critical";
+        Supplier<Health> health = Suppliers.memoizeWithExpiration(checks::health, ONE_SCRAPE);
+        gauge("apidrive.health", "Worst result of all checks" + results, () -> health.get().result().ordinal());
+        for (Topic topic : Topic.values()) {
+            Gauge.builder("apidrive.health.check", () -> health.get().worst(topic)
+                            .map(finding -> (double) finding.result().ordinal()).orElse(Double.NaN))
+                    .tag("check", topic.text()).tag("problem", topic.problem())
+                    .description("Worst result of a check on any server" + results).register(registry);
+        }
     }
 
     /** Registers counters for the jobs that have been started so far. */
@@ -173,9 +194,10 @@ final class NodeMetrics implements AutoCloseable {
         Gauge.builder(name, value).description(description).register(registry);
     }
 
-    /** Registers a gauge that runs a query. It is NaN while the database fails, because the query could hang. */
+    /** Registers a gauge that runs a query. It is NaN while the database fails; a slow query keeps its value. */
     private void databaseGauge(String name, String description, Supplier<Number> query) {
-        gauge(name, description, () -> readiness.hasDatabase() ? query.get() : Double.NaN);
+        SharedRun<Number> run = new SharedRun<>("apidrive-metrics", query, QUERY_WAIT);
+        gauge(name, description, () -> readiness.hasDatabase() ? run.latest().orElse(Double.NaN) : Double.NaN);
     }
 
     private void statusGauge(DirectoryStatusJob job, String name, String description, ToLongFunction<Status> value) {

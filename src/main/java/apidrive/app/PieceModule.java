@@ -65,8 +65,8 @@ final class PieceModule implements AutoCloseable {
         Database database = context.directoryDatabase();
         this.spaces = new SpaceStorage(database,
                 context.spaces(), new SpaceStorage.Network(context.config().network().copies(), network::size,
-                () -> storage.replication().statusCollector().lacking(context.leaseClock().instant()).chunks() > 0));
-        this.problems = new StoreProblemsJob(database);
+                () -> context.health().health().copies()));
+        this.problems = new StoreProblemsJob(database, context.directory().connection()::isUp, context.health());
         Stores rows = access.stores(database);
         this.verification = new StoreVerification(database, tables.pieces(), clock);
         this.check = new PieceCheck(new ServerStripes(database), tables.pieces(), stripes);

@@ -35,6 +35,7 @@ import apidrive.cluster.status.ReplicationStatusJob;
 import apidrive.cluster.status.ReplicationStatusTable;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.health.Topic;
 import apidrive.common.job.DelayedExecutor;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
@@ -94,6 +95,7 @@ final class ReplicationModule implements AutoCloseable {
         this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), release.blocks(), clock);
         this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
                 repair.sync(), settings.copies());
+        context.health().add(Topic.COPIES, () -> statusCollector.check(clock.instant()));
         this.copyReporter =
                 new CopyReporter(database, network, statusCollector, repair.sync(), membership.client(), clock);
         this.statusTable = new ReplicationStatusTable(database, clock::toRealTime);

@@ -3,45 +3,61 @@ package apidrive.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
+import apidrive.client.http.ServerResponse;
 import apidrive.client.login.AdminOptions;
+import apidrive.common.health.Result;
+import apidrive.common.text.Phrases;
+import apidrive.common.text.UpperCase;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** {@code status}: reports the directory in the words of the admin page. */
+/** {@code status}: reports the health of the drive in the words of the admin page. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = {
-    "Says whether a server can use the directory, how many machines may fail, and what needs attention.",
-    "Exits with 1 if it cannot tell, and with 4 if there is a warning."})
+    "Says whether the drive is healthy, how many machines may fail, and what needs attention.",
+    "Exits with 4 if there is a warning, and with 1 if a check is unknown or critical."})
 final class StatusCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Mixin
     private AdminOptions admin;
 
+    @Option(names = "--all", description = "Also list the checks that have passed.")
+    private boolean listsAll;
+
     @Override
     public Integer call() throws InterruptedException {
-        Document directory = admin.directory(TIMEOUT);
-        out().println(Table.value(directory, "Reason"));
-        directory.text("Advice").map(Table::printable).ifPresent(out()::println);
-        out().println(Table.value(directory, "Summary"));
-        directory.text("LocalProblem").map(Table::printable)
-                .ifPresent(problem -> out().println("This server's copy of the directory does not work: " + problem));
-        Optional<Document> safety = directory.get("Safety", Document.class);
-        int code = safety.map(this::print).orElse(ExitCode.FAILED);
+        Document health = admin.health(TIMEOUT);
+        out().println(Phrases.sentence(Table.value(health, "Headline")));
+        out().println(Table.value(health, "Summary"));
+        ServerResponse.documents(health, "Checks").stream().filter(check -> listsAll || !has(check, Result.OK))
+                .forEach(this::print);
         out().flush();
-        return code;
+        if (has(health, Result.OK)) {
+            return ExitCode.DONE;
+        }
+        return has(health, Result.WARNING) ? ExitCode.COPIES_MISSING : ExitCode.FAILED;
     }
 
-    private int print(Document safety) {
-        List<?> listed = safety.get("Warnings", List.class).orElseGet(List::of);
-        List<Document> warnings =
-                listed.stream().filter(Document.class::isInstance).map(Document.class::cast).toList();
-        warnings.forEach(warning ->
-                out().println("Warning: " + Table.value(warning, "Title") + ". " + Table.value(warning, "Text")));
-        return warnings.isEmpty() ? ExitCode.DONE : ExitCode.COPIES_MISSING;
+    private void print(Document check) {
+        List<?> servers = check.get("Servers", List.class).orElseGet(List::of);
+        String where = servers.isEmpty() ? ""
+                : servers.stream().map(String::valueOf).collect(Collectors.joining(", ", " on ", ""));
+        out().printf("%n%s: %s%n", UpperCase.of(Table.value(check, "Result")), Table.value(check, "Reason"));
+        if (!has(check, Result.OK)) {
+            out().println("  " + Table.value(check, "Advice"));
+        }
+        out().printf("  Checked%s %s ago (%s).%n", Table.printable(where),
+                Phrases.span(Duration.ofSeconds(check.number("AgeSeconds").orElse(0))), Table.value(check, "Name"));
+    }
+
+    private static boolean has(Document answer, Result result) {
+        return answer.text("Result").equals(Optional.of(result.text()));
     }
 }

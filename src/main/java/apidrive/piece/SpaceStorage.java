@@ -1,9 +1,10 @@
 package apidrive.piece;
 
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
+import apidrive.common.health.Result;
 import apidrive.common.sql.Database;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
@@ -20,8 +21,8 @@ import apidrive.directory.store.StorageReport;
  * space. Thread-safe.
  */
 public final class SpaceStorage {
-    /** The default copies of a chunk, the number of servers, and whether any chunk has too few copies. */
-    public record Network(int defaultCopies, IntSupplier servers, BooleanSupplier areChunksLacking) {
+    /** The default copies of a chunk, the number of servers, and whether all chunks have their copies. */
+    public record Network(int defaultCopies, IntSupplier servers, Supplier<Result> copiesCheck) {
     }
 
     private final Database database;
@@ -66,7 +67,7 @@ public final class SpaceStorage {
     public StorageStatus status(String space, Caller caller) {
         return new StorageStatus(policy(space, caller), spaces.scan(() -> StorageReport.of(database, space, caller)),
                 spaces.fewestCopies(space, network.defaultCopies()), network.servers().getAsInt(),
-                network.areChunksLacking().getAsBoolean());
+                network.copiesCheck().get());
     }
 
     private int chunkCopies(String space) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.common.health.Result;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.Location;
 import apidrive.directory.store.StoragePolicy;
@@ -13,16 +14,18 @@ import apidrive.directory.store.Store;
 /**
  * Where the files of a space are and whether they are safe, in words for its owner.
  *
- * @param chunkCopies      the lowest setting for copies under which the chunks of the space may have been stored
- * @param servers          the number of servers in the network, including those that are down
- * @param areChunksLacking whether any chunk of the network has too few copies; chunks do not know their space
+ * @param chunkCopies the lowest setting for copies under which the chunks of the space may have been stored
+ * @param servers     the number of servers in the network, including those that are down
+ * @param copiesCheck whether all chunks of the network have their copies; chunks do not know their space
  */
 public record StorageStatus(StoragePolicy policy, StorageReport report, int chunkCopies, int servers,
-        boolean areChunksLacking) {
+        Result copiesCheck) {
     /** How safe the files are. */
     public enum State {
         /** Every file survives the loss of one store or more. */
         SAFE,
+        /** The files should have spare copies, but the servers have not verified that lately. */
+        UNKNOWN,
         /** Nothing is missing, but some files have no spare copy or piece. */
         UNPROTECTED,
         /** Copies or pieces are missing, or are in a store that is being checked for damage. */
@@ -38,7 +41,10 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         if (isIncomplete() || isRechecked()) {
             return State.DEGRADED;
         }
-        return survivedLosses() > 0 ? State.SAFE : State.UNPROTECTED;
+        if (survivedLosses() <= 0) {
+            return State.UNPROTECTED;
+        }
+        return chunks() == Result.OK ? State.SAFE : State.UNKNOWN;
     }
 
     /** Says where the files are and what they survive; a third sentence names those that are stored inline. */
@@ -64,7 +70,11 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     }
 
     private boolean isIncomplete() {
-        return report.degraded() > 0 || report.unchecked() > 0 || areChunksLacking && report.chunkBytes() > 0;
+        return report.degraded() > 0 || report.unchecked() > 0 || chunks() == Result.WARNING;
+    }
+
+    private Result chunks() {
+        return report.chunkBytes() > 0 ? copiesCheck : Result.OK;
     }
 
     private boolean isRechecked() {
@@ -91,6 +101,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
             case DEGRADED -> report.unchecked() > 0 ? "Their copies are being checked after a restore."
                     : isIncomplete() ? "Some lack a copy or piece until the storage that failed is back or replaced."
                     : "A damaged piece was found, so all pieces in the same storage are being checked.";
+            case UNKNOWN -> "The servers have yet to check that all copies are there.";
             case UNPROTECTED -> unprotected();
             case SAFE -> (haveOldFilesFewerCopies() ? "All files" : "They") + " survive the loss of any "
                     + (survivedLosses() == 1 ? "one " + noun() : survivedLosses() + " " + noun() + "s") + ".";

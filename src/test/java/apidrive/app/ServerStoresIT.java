@@ -223,7 +223,7 @@ class ServerStoresIT extends ByteStoreContract {
         NodeContext context = new NodeContext(config, keys, database,
                 new DirectoryModule(config, keys, database, unused),
                 new Spaces(database), new ExternalDisk(), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks());
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks("test", () -> true));
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
         OPENED.add(peers);
         return new ServerStores(new PieceTable(database, context.disk(), config.chunks().slots(), () -> true),

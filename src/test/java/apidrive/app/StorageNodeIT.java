@@ -78,7 +78,7 @@ class StorageNodeIT {
     void the_full_node_warns_that_all_names_are_in_its_database() {
         TestClient admin = adminSession(full);
 
-        await().untilAsserted(() -> assertThat(admin.read("directory")).contains("\"Kind\":\"unreplicated\""));
+        await().untilAsserted(() -> assertThat(admin.read("health")).contains("are in the database of"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package apidrive.piece;
 
+import static apidrive.common.health.Result.OK;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -148,7 +150,7 @@ final class SpaceWithStores implements AutoCloseable {
     }
 
     StorageStatus status() {
-        return new StorageStatus(StoragePolicy.DEFAULT, report(), 1, 1, false);
+        return new StorageStatus(StoragePolicy.DEFAULT, report(), 1, 1, OK);
     }
 
     /** The store that a read of the first byte of the only file asks first. */

@@ -1,5 +1,7 @@
 package apidrive.piece;
 
+import static apidrive.common.health.Result.OK;
+import static apidrive.common.health.Result.WARNING;
 import static apidrive.directory.store.Location.MEMBERS;
 import static apidrive.directory.store.Location.SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.health.Result;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.StoragePolicy;
 import apidrive.directory.store.StorageReport;
@@ -20,21 +23,27 @@ class StorageStatusTest {
     private static final StoragePolicy MIRRORED = StoragePolicy.of(Layout.copies(MEMBERS, 2));
 
     @Test
+    void files_are_not_called_safe_while_their_copies_are_unknown() {
+        assertThat(new StorageStatus(StoragePolicy.DEFAULT, report(1, 0), 3, 3, Result.UNKNOWN).state())
+                .isEqualTo(State.UNKNOWN);
+    }
+
+    @Test
     void says_what_erasure_coding_survives() {
-        assertThat(new StorageStatus(StoragePolicy.of(CODED), report(0, 0, CODED), 3, 6, false).summary())
+        assertThat(new StorageStatus(StoragePolicy.of(CODED), report(0, 0, CODED), 3, 6, OK).summary())
                 .isEqualTo("Files are stored as 4 + 2 pieces on the servers. They survive the loss of any 2 servers.");
     }
 
     @Test
     void counts_no_more_copies_than_there_are_servers() {
-        assertThat(new StorageStatus(StoragePolicy.DEFAULT, report(1, 0), 3, 2, false).summary())
+        assertThat(new StorageStatus(StoragePolicy.DEFAULT, report(1, 0), 3, 2, OK).summary())
                 .isEqualTo("Files are stored as 2 copies on the servers. They survive the loss of any one server.");
     }
 
     @Test
     void is_not_safe_until_the_least_protected_file_has_moved() {
-        StorageStatus onOneServer = new StorageStatus(MIRRORED, report(1, 1), 3, 1, false);
-        StorageStatus onOneMember = new StorageStatus(MIRRORED, report(0, 1, Layout.copies(MEMBERS, 1)), 3, 3, false);
+        StorageStatus onOneServer = new StorageStatus(MIRRORED, report(1, 1), 3, 1, OK);
+        StorageStatus onOneMember = new StorageStatus(MIRRORED, report(0, 1, Layout.copies(MEMBERS, 1)), 3, 3, OK);
 
         assertThat(List.of(onOneServer, onOneMember)).allSatisfy(status -> assertThat(status.summary())
                 .isEqualTo("Files are moving to 2 copies on your computers. Some files have no spare copy."));
@@ -42,15 +51,15 @@ class StorageStatusTest {
 
     @Test
     void missing_copies_of_chunks_concern_only_spaces_with_chunks() {
-        assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, true).state()).isEqualTo(State.DEGRADED);
-        assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, true).state()).isEqualTo(State.SAFE);
+        assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, WARNING).state()).isEqualTo(State.DEGRADED);
+        assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, WARNING).state()).isEqualTo(State.SAFE);
     }
 
     @Test
     void says_why_waiting_files_cannot_move() {
-        assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, false).shortage())
+        assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, OK).shortage())
                 .hasValue("too few computers are reachable and have free space: 0 of the 2 that the files need");
-        assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, false).shortage()).isEmpty();
+        assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, OK).shortage()).isEmpty();
     }
 
     @Test

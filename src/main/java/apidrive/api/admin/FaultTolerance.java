@@ -2,24 +2,33 @@ package apidrive.api.admin;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Roster.Phase;
 import apidrive.cluster.failover.Roster.Protection;
 import apidrive.cluster.failover.Server;
+import apidrive.common.health.Check;
+import apidrive.common.health.Finding;
+import apidrive.common.health.Health;
+import apidrive.common.health.Result;
+import apidrive.common.health.Topic;
 import apidrive.directory.connection.DirectoryCopies;
 
 /**
  * Decides whether any one machine may fail now, so that no confirmed change is lost and work goes on without an
- * operator. In doubt, none may. Pure.
+ * operator. None may while a copy is missing, or a check is unknown or critical. Pure.
  *
  * @param names empty while the directory is away
  * @param group empty for a DBA's database, and until a second full node joins
  * @param hosts the server that has the directory, or the hosts in the URL of a DBA's database
  */
-record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> group, List<String> hosts,
-        Network network) {
+public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> group, List<String> hosts,
+        Network network, Health health) {
     private static final int VOTERS = 3;
+    /** A warning about one of these says that a copy is missing. */
+    private static final Set<Topic> ABOUT_COPIES =
+            Set.of(Topic.COPIES, Topic.CHUNKS, Topic.CHUNK_PAGES, Topic.DIRECTORY_PAGES);
 
     /**
      * The nodes, and the copies of their chunks.
@@ -28,23 +37,39 @@ record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> gro
      * @param fullNodes   those of them that serve this directory
      * @param withRoom    those of them that accept new chunks
      * @param confirmed   the copies of a chunk that are on disk when a write is answered, if there are enough nodes
-     * @param lacksCopies whether some chunks lack copies, or have not been counted since the nodes changed
      */
-    record Network(boolean isOpen, int servers, int fullNodes, int withRoom, int confirmed, boolean lacksCopies) {
+    public record Network(boolean isOpen, int servers, int fullNodes, int withRoom, int confirmed) {
     }
 
     /** Returns 0 or 1. */
-    int mayFail() {
-        return obstacle().isEmpty() ? 1 : 0;
+    public int mayFail() {
+        return obstacle().isEmpty() && objection().isEmpty() ? 1 : 0;
     }
 
     /** Says how many machines may fail; if none, also why, and what to do. */
-    String sentence() {
-        return obstacle().map(why -> "No machine may fail now: " + why).orElse(group.isPresent()
-                ? "Any one machine may fail now: nothing is lost, and the others carry on by themselves."
-                : "Any one machine may fail now, provided that your PostgreSQL cluster fails over by itself.");
+    public String sentence() {
+        return obstacle().map(why -> "No machine may fail now: " + why)
+                .or(() -> objection().map(FaultTolerance::explain))
+                .orElse(group.isPresent()
+                        ? "Any one machine may fail now: nothing is lost, and the others carry on by themselves."
+                        : "Any one machine may fail now, provided that your PostgreSQL cluster fails over by itself.");
     }
 
+    /** Returns the worst check that forbids the promise. */
+    private Optional<Check> objection() {
+        return health.findings().stream().filter(finding -> switch (finding.result()) {
+            case OK -> false;
+            case WARNING -> ABOUT_COPIES.contains(finding.topic());
+            case UNKNOWN, CRITICAL -> true;
+        }).map(Finding::check).findFirst();
+    }
+
+    private static String explain(Check objection) {
+        return (objection.result() == Result.UNKNOWN ? "It is not known whether a machine may fail. "
+                : "No machine may fail now. ") + objection.reason() + ".";
+    }
+
+    /** Returns what the drive's servers and settings lack for the promise. */
     private Optional<String> obstacle() {
         if (group.isPresent() && !group.get().view().hasMajority()) {
             return Optional.of("this server cannot reach a majority of the directory's servers. Start the others. "
@@ -118,8 +143,6 @@ record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> gro
             return Optional.of("an upload needs " + network.confirmed() + " servers, and none is to spare. "
                     + "Add a server, or make one active again.");
         }
-        return network.lacksCopies()
-                ? Optional.of("some files may lack copies. The servers check and repair them by themselves.")
-                : Optional.empty();
+        return Optional.empty();
     }
 }

@@ -29,7 +29,7 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
     }
 
     private Optional<Warning> accessLog() {
-        return tomcat.filter(TomcatSettings::logsUrls).map(settings -> new Warning("access-log", "links are logged",
+        return tomcat.filter(TomcatSettings::logsUrls).map(settings -> new Warning("access-log",
                 "Tomcat’s access log records the secrets of links",
                 "Anyone who reads that log can open the shared files. Remove the AccessLogValve from server.xml, "
                 + "restart Tomcat, and delete the old access logs."));
@@ -43,7 +43,7 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
         if (!isMissing && !isOnlyLocal && url.getRawPath().endsWith(contextPath)) {
             return Optional.empty();
         }
-        return Optional.of(new Warning("url", "wrong address in links", "Links and invitations begin with " + url,
+        return Optional.of(new Warning("url", "Links and invitations begin with " + url,
                 "Other people cannot open them. Set " + setting.environmentKey() + " to the address of the drive"
                 + (contextPath.isEmpty() ? "" : ", including " + contextPath) + ", and restart this server."));
     }
@@ -54,7 +54,7 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
         if (isOneMachine || "https".equalsIgnoreCase(url.getScheme())) {
             return Optional.empty();
         }
-        return Optional.of(new Warning("plain-http", "no HTTPS", "People sign in over plain HTTP",
+        return Optional.of(new Warning("plain-http", "People sign in over plain HTTP",
                 "Others on the network can read their passwords and files. Turn on HTTPS here or in a proxy, set "
                 + urlSetting().environmentKey() + " to the https address, and restart this server."));
     }
@@ -65,7 +65,7 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
 
     private Optional<Warning> connector() {
         return tomcat.map(TomcatSettings::missingAttributes).filter(missing -> !missing.isEmpty())
-                .map(missing -> new Warning("connector", "Tomcat needs settings",
+                .map(missing -> new Warning("connector",
                         "Tomcat can make sync apps and S3 programs fail",
                         "Set these attributes of the Connector in server.xml, and restart Tomcat: "
                         + String.join(" ", missing)));

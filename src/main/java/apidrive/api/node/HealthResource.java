@@ -1,11 +1,7 @@
 package apidrive.api.node;
 
-import static apidrive.common.problem.Problem.NOT_READY;
-
-import java.time.Duration;
 import java.util.Map;
 
-import apidrive.common.job.SharedRun;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -21,19 +17,17 @@ import jakarta.ws.rs.core.Response;
 @Path("/")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class HealthResource {
-    private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
-
     private final Readiness readiness;
     private final DirectoryConnection directory;
     private final Disk disk;
-    private final SharedRun<String> scrape;
+    private final PrometheusMeterRegistry metrics;
 
     public HealthResource(Readiness readiness, DirectoryConnection directory, Disk disk,
             PrometheusMeterRegistry metrics) {
         this.readiness = readiness;
         this.directory = directory;
         this.disk = disk;
-        this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, TIMEOUT);
+        this.metrics = metrics;
     }
 
     @GET
@@ -61,11 +55,11 @@ public final class HealthResource {
                 .with("Advice", state.advice().isEmpty() ? null : state.advice());
     }
 
-    /** Returns the metrics in the Prometheus text format 0.0.4. */
+    /** Returns the metrics in the Prometheus text format 0.0.4, also while the database is slow or away. */
     @GET
     @Path("metrics")
     @Produces("text/plain; version=0.0.4; charset=utf-8")
     public String metrics() {
-        return scrape.await().orElseThrow(() -> NOT_READY.because("the metrics could not be read in time"));
+        return metrics.scrape();
     }
 }

@@ -179,9 +179,9 @@ public record ServerUrl(URI base) {
         return at("/api/admin/sos/" + encoded(id));
     }
 
-    /** The admin route that reports the directory. */
-    public URI directory() {
-        return at("/api/admin/directory");
+    /** The admin route that reports the health of the drive. */
+    public URI driveHealth() {
+        return at("/api/admin/health");
     }
 
     /** The admin route of the consistency check. */

@@ -22,9 +22,9 @@ public final class AdminOptions extends ServerOptions {
         return answer.get().text("Token").orElse("");
     }
 
-    /** Asks the server about the directory. Throws a {@link apidrive.client.cli.CommandFailure}. */
-    public Document directory(Duration timeout) throws InterruptedException {
-        return query(timeout).get(server().directory());
+    /** Asks the server for the health of the drive. Throws a {@link apidrive.client.cli.CommandFailure}. */
+    public Document health(Duration timeout) throws InterruptedException {
+        return query(timeout).get(server().driveHealth());
     }
 
     /**

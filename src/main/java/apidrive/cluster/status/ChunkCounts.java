@@ -4,6 +4,7 @@ import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.common.placement.Placement;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
 
@@ -41,6 +43,7 @@ public final class ChunkCounts {
              WHERE nodes IS NOT NULL OR is_pinned OR leased_until > ?
              GROUP BY 1, 2, 3, 4""";
     private static final int PAGE = 1_000;  // fetch size: there may be as many groups as chunks
+    private static final Duration MAX_SCAN = Duration.ofMinutes(30);  // the usual minute covers 20 million chunks
     /** The leading 20 bits of an id, to be shifted right to the number of its partition. */
     private static final String PARTITION =
             "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | "
@@ -72,7 +75,7 @@ public final class ChunkCounts {
      * partition. Each retry of the transaction uses a new listener. Scans the heal queue and the chunk table once.
      */
     public <T extends Consumer<Group>> T scan(int bits, Instant now, Supplier<T> listener) {
-        return database.inTransaction(connection -> {
+        return database.inTransaction(transaction -> TimeLimit.extend(transaction, MAX_SCAN, connection -> {
             T consumer = listener.get();
             try (PreparedStatement statement =
                     connection.prepareStatement(KNOWN.formatted(partition(bits)))) {
@@ -87,7 +90,7 @@ public final class ChunkCounts {
                 }
             }
             return consumer;
-        });
+        }));
     }
 
     /** Returns the SQL expression for the number of the partition that the column {@code id} is in. */

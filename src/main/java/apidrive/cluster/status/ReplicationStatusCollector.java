@@ -1,6 +1,8 @@
 package apidrive.cluster.status;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +10,11 @@ import java.util.OptionalInt;
 
 import apidrive.cluster.repair.SyncJob;
 import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.common.health.Check;
+import apidrive.common.health.LatestCheck;
+import apidrive.common.health.Topic;
 import apidrive.common.placement.Placement;
+import apidrive.common.text.Phrases;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
 
@@ -16,17 +22,27 @@ import apidrive.common.wire.NodeId;
 public final class ReplicationStatusCollector {
     /** Keeps the sum of all shares above zero, and is too small to change a sum that is above it anyway. */
     private static final double UNKNOWN_SHARE = 1e-6;
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration WHILE_COMPARING = Duration.ofSeconds(3);
+    private static final Duration PAUSE_PER_CHUNK = Duration.ofNanos(30_000);  // about 10 times the time to count one
+
+    /** The servers for which a count holds. */
+    private record Servers(Placement placement, Collection<NodeId> reachable) {
+    }
 
     private final MemberClusterView network;
     private final ChunkCounts chunkCounts;
     private final SyncJob sync;
     private final int copies;
+    private final Object counting = new Object();  // a count can take minutes, and must not block readers
+    private final LatestCheck lastCount = new LatestCheck(Topic.COPIES);
+    private volatile Optional<Servers> counted = Optional.empty();  // empty unless all comparisons preceded the count
     private volatile ReplicationStatus last;
     private volatile double share;
     private Placement current;
     private Instant placementChangedAt;
     private Optional<Instant> lastMissingAt = Optional.empty();
-    private UnderReplicated lacking = new UnderReplicated(0, 0, true);
+    private volatile UnderReplicated lacking = new UnderReplicated(0, 0, true);
 
     /**
      * Chunks of the whole network that have fewer copies than wanted.
@@ -50,19 +66,28 @@ public final class ReplicationStatusCollector {
      * lack. Until then this returns the previous status, because a new count would find no missing copies. If copies
      * were missing, the {@link #share} stays above zero until a count after the second round.
      */
-    public synchronized ReplicationStatus collect(Instant now) {
-        boolean isUnknown = !sync.hasEndedSecondRound() && lacking.chunks() > 0;
-        if (last == null || sync.isCurrent()) {
-            last = count(now);
+    public ReplicationStatus collect(Instant now) {
+        synchronized (counting) {
+            Optional<Servers> compared = Optional.of(servers()).filter(servers -> sync.check().isOk());
+            boolean isUnknown = !sync.hasEndedSecondRound() && lacking.chunks() > 0;
+            if (last == null || sync.isCurrent() || compared.isPresent()) {
+                recount(now);
+            }
+            share = Math.max(last.lacking(), isUnknown ? UNKNOWN_SHARE : 0);
+            counted = compared;
+            if (lacking(now).chunks() > 0) {
+                lastMissingAt = Optional.of(now);
+            } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.SECOND_ROUND_DELAY))) {
+                lastMissingAt = Optional.empty();
+                sync.requestRound();  // the comparisons must also show that all copies exist again
+            }
+            return last;
         }
-        share = Math.max(last.lacking(), isUnknown ? UNKNOWN_SHARE : 0);
-        if (lacking(now).chunks() > 0) {
-            lastMissingAt = Optional.of(now);
-        } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.SECOND_ROUND_DELAY))) {
-            lastMissingAt = Optional.empty();
-            sync.requestRound();  // the comparisons must also show that all copies exist again
-        }
-        return last;
+    }
+
+    /** Returns the pause after the last {@link #collect}. */
+    Duration interval() {
+        return (counted.isPresent() ? INTERVAL : WHILE_COMPARING).plus(PAUSE_PER_CHUNK.multipliedBy(last.chunks()));
     }
 
     /** Returns this node's share of the under-replicated chunks at the last count; 0 before the first. */
@@ -93,10 +118,45 @@ public final class ReplicationStatusCollector {
         return lacking;
     }
 
-    /** Whether some chunks lack copies, or the nodes have changed and are yet to be compared and counted. */
-    public boolean mayLackCopies(Instant now) {
-        UnderReplicated count = lacking(now);
-        return count.chunks() > 0 || !count.isCounted() || !sync.isCurrent();
+    /** Returns OK if the chunks were compared with all present servers, were then counted, and none lacked a copy. */
+    public Check check(Instant now) {
+        Check comparison = sync.check();
+        if (!comparison.isOk()) {
+            return comparison;
+        }
+        boolean isRecounted = counted.equals(Optional.of(servers()));
+        Check count = lastCount.get();
+        if (!count.isOk()) {
+            return count;
+        }
+        UnderReplicated missing = lacking(now);
+        if (missing.chunks() > 0) {
+            return warning(missing.chunks()).olderBy(count.age());
+        }
+        return isRecounted && missing.isCounted() ? count : Check.unknown("The servers are counting their copies",
+                "They do that when a server starts, joins or leaves. Keep all servers running meanwhile.");
+    }
+
+    private Check warning(long chunks) {
+        int wanted = Math.min(copies, network.size());
+        return Check.warning(Phrases.count(chunks, "chunk lacks", "chunks lack") + " a copy",
+                network.placement().size() < wanted
+                        ? "There are too few servers for " + wanted + " copies. Start the missing one, or add another."
+                        : "The servers make the missing copies by themselves, if enough of them run and have room.");
+    }
+
+    private Servers servers() {
+        return new Servers(network.placement(), network.reachable());
+    }
+
+    private void recount(Instant now) {
+        try {
+            last = count(now);
+            lastCount.set(Check.ok("No chunk lacks a copy"), interval());
+        } catch (RuntimeException e) {
+            lastCount.fail(e);
+            throw e;
+        }
     }
 
     private ReplicationStatus count(Instant now) {

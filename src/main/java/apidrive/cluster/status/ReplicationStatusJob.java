@@ -8,9 +8,6 @@ import apidrive.common.job.Job;
 
 /** Counts the copies of chunks at intervals, and publishes the result. */
 public final class ReplicationStatusJob implements Job {
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final Duration PAUSE_PER_CHUNK = Duration.ofNanos(30_000);  // 30 times what it takes to count one
-
     private final ReplicationStatusCollector statusCollector;
     private final Consumer<ReplicationStatus> listener;
 
@@ -31,8 +28,7 @@ public final class ReplicationStatusJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        ReplicationStatus status = statusCollector.collect(now);
-        listener.accept(status);
-        return INTERVAL.plus(PAUSE_PER_CHUNK.multipliedBy(status.chunks()));
+        listener.accept(statusCollector.collect(now));
+        return statusCollector.interval();
     }
 }

@@ -17,6 +17,7 @@ public final class SharedRun<T> {
     private final Supplier<T> work;
     private final Duration timeout;
     private CompletableFuture<T> running = CompletableFuture.completedFuture(null);
+    private volatile Optional<T> last = Optional.empty();
 
     /** {@code name} is the name of the thread. */
     public SharedRun(String name, Supplier<T> work, Duration timeout) {
@@ -39,9 +40,19 @@ public final class SharedRun<T> {
         }
     }
 
+    /** Like {@link #await}, but returns the result of the last run on timeout. Empty if that run has failed. */
+    public Optional<T> latest() {
+        try {
+            return await().or(() -> last);
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
     private synchronized CompletableFuture<T> running() {
         if (running.isDone()) {
-            running = CompletableFuture.supplyAsync(work, run -> Threads.start(name, run));
+            running = CompletableFuture.supplyAsync(work, run -> Threads.start(name, run))
+                    .whenComplete((result, failure) -> last = Optional.ofNullable(result));
         }
         return running;
     }

@@ -12,6 +12,13 @@ public final class Phrases {
         return number + " " + (number == 1 ? one : many);
     }
 
+    /** Returns a message with a capital letter and a full stop. */
+    public static String sentence(String message) {
+        String text = message.strip();
+        return text.isEmpty() ? text
+                : Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
+    }
+
     /** Returns the time in its largest unit, rounded down: "less than a minute", "5 minutes", "30 hours", "2 days". */
     public static String span(Duration time) {
         if (time.toMinutes() < 1) {

@@ -7,10 +7,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import apidrive.cluster.status.Capacity;
+import apidrive.common.health.Check;
+import apidrive.common.health.LatestCheck;
+import apidrive.common.health.Topic;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.common.text.Phrases;
 import apidrive.directory.connection.DirectoryDisk;
 
 /**
@@ -32,6 +36,12 @@ public final class InlineUsageJob implements Job {
               FROM directory.content WHERE inline IS NOT NULL""".formatted(ROW_BYTES);
 
     private record Count(long bytes, long damaged) {
+        Check check() {
+            return damaged == 0 ? Check.ok("The small files in the directory match their hashes") : Check.critical(
+                    Phrases.count(damaged, "small file is", "small files are") + " damaged in the directory",
+                    "Small files are stored in the directory’s database, so no other server can repair them. "
+                    + "'apidrive fsck' names the files to upload again.");
+        }
     }
 
     private final Database directory;
@@ -40,6 +50,7 @@ public final class InlineUsageJob implements Job {
     private final Supplier<Capacity> capacity;
     private final long maxBytes;
     private final AtomicLong bytes = new AtomicLong();
+    private final LatestCheck lastCount = new LatestCheck(Topic.SMALL_FILES);
     private volatile long freeBytes = Long.MAX_VALUE;
     private volatile long damaged;
 
@@ -70,12 +81,18 @@ public final class InlineUsageJob implements Job {
         }
         long start = System.nanoTime();
         long before = bytes.get();
-        Count count = directory.inTransaction(connection -> TimeLimit.extend(connection, MAX_COUNT,
-                same -> Sql.first(same, COUNT, row -> new Count(row.getLong(1), row.getLong(2))).orElseThrow()));
+        Count count = count();
         bytes.addAndGet(count.bytes() - before);  // keeps what was added during the count
         damaged = count.damaged();
         freeBytes = capacity.get().free();
-        return MIN_INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start));
+        Duration pause = MIN_INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start));
+        lastCount.set(count.check(), pause);
+        return pause;
+    }
+
+    /** Returns whether all inline contents matched their hashes at a recent count. */
+    public Check check() {
+        return lastCount.get();
     }
 
     /** Counts a new content of this size in bytes; returns false, and counts nothing, if there is no room for it. */
@@ -104,5 +121,15 @@ public final class InlineUsageJob implements Job {
     /** Returns the number of inline contents whose bytes did not match their hash at the last count. */
     public long damaged() {
         return damaged;
+    }
+
+    private Count count() {
+        try {
+            return directory.inTransaction(connection -> TimeLimit.extend(connection, MAX_COUNT,
+                    same -> Sql.first(same, COUNT, row -> new Count(row.getLong(1), row.getLong(2))).orElseThrow()));
+        } catch (RuntimeException e) {
+            lastCount.fail(e);
+            throw e;
+        }
     }
 }

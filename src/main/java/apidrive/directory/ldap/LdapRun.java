@@ -3,9 +3,11 @@ package apidrive.directory.ldap;
 import java.time.Instant;
 import java.util.Optional;
 
+import apidrive.common.health.Check;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.Phrases;
 import apidrive.common.wire.Document;
 
 /**
@@ -14,7 +16,7 @@ import apidrive.common.wire.Document;
  * @param people  enabled people that the server listed
  * @param problem why the run disabled no account
  */
-record LdapRun(Instant at, int people, int groups, Optional<String> problem) {
+public record LdapRun(Instant at, int people, int groups, Optional<String> problem) {
     private static final String SELECT = "SELECT at, people, groups, problem FROM directory.ldap_run";
     private static final String STORE = """
             INSERT INTO directory.ldap_run (kind, at, people, groups, problem)
@@ -29,6 +31,14 @@ record LdapRun(Instant at, int people, int groups, Optional<String> problem) {
 
     void store(Database database) {
         database.run(connection -> Sql.run(connection, STORE, at, people, groups, problem.orElse(null)));
+    }
+
+    /** Returns a warning if the last comparison with the LDAP server had a problem. */
+    public static Check check(Database database) {
+        return find(database).flatMap(LdapRun::problem)
+                .map(problem -> Check.warning("People who have left the LDAP server are not being disabled",
+                        Phrases.sentence(problem)))
+                .orElse(Check.ok("No comparison with an LDAP server has failed"));
     }
 
     Document toDocument() {

@@ -3,9 +3,11 @@ package apidrive.directory.mail;
 import java.time.Instant;
 import java.util.Optional;
 
+import apidrive.common.health.Check;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.text.Phrases;
 
 /** Stores the last success and the last failure of the e-mails of all nodes, for the admin page. Thread-safe. */
 public final class MailStatus implements Mailer.Listener {
@@ -33,6 +35,14 @@ public final class MailStatus implements Mailer.Listener {
     @Override
     public void record(String recipient, Optional<String> failure) {
         failure.ifPresentOrElse(reason -> database.update(FAILED, recipient, reason), () -> database.update(SENT));
+    }
+
+    /** Returns a warning if the last e-mail has failed. */
+    public Check check() {
+        return lastFailure().filter(failure -> failure.at().isAfter(lastSent().orElse(Instant.MIN)))
+                .map(failure -> Check.warning("The last e-mail, to " + failure.recipient() + ", was not sent",
+                        Phrases.sentence(failure.reason()) + " Check the mail server, and send a test e-mail."))
+                .orElse(Check.ok("No e-mail has failed"));
     }
 
     public Optional<Instant> lastSent() {

@@ -4,11 +4,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
+import apidrive.common.health.Check;
+import apidrive.common.health.HealthChecks;
+import apidrive.common.health.LatestCheck;
+import apidrive.common.health.Topic;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.Phrases;
 
 /**
  * Counts the failing stores and incomplete stripes of all spaces, for the admin page and the metrics. This is a job
@@ -17,6 +24,7 @@ import apidrive.common.sql.Sql;
 public final class StoreProblemsJob implements Job {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     private static final int PAUSE_FACTOR = 20;  // the job runs at most 5 % of the time
+    private static final int NAMED_STORES = 3;
     /** A server without pieces is left out: the network reports that it is down. */
     private static final String FAILING = """
             SELECT store.name, kind, space.name, failing_since, error
@@ -31,6 +39,9 @@ public final class StoreProblemsJob implements Job {
 
     /** A store whose last health check failed. {@code space} is empty for a server or a shared store. */
     public record FailingStore(String name, String kind, Optional<String> space, Store.Failure failure) {
+        String sentence() {
+            return Phrases.sentence("“" + name + "”" + space.map(" of "::concat).orElse("") + ": " + failure.error());
+        }
     }
 
     /**
@@ -41,13 +52,35 @@ public final class StoreProblemsJob implements Job {
      * @param unreadable the number of stripes that cannot be read until a store is back
      */
     public record Problems(List<FailingStore> stores, long degraded, long unreadable) {
+        /** Unreadable pieces are only a warning, because their stores may be computers that sleep at night. */
+        Check checkPieces() {
+            if (unreadable > 0) {
+                return Check.warning(Phrases.count(unreadable, "part", "parts") + " of files cannot be read",
+                        "Too many of their pieces are damaged, or in stores that do not work. Bring those back.");
+            }
+            return degraded == 0 ? Check.ok("No piece of a file is missing") : Check.warning(
+                    Phrases.count(degraded, "part of files lacks", "parts of files lack") + " a copy or piece",
+                    "The files can still be read. Repair needs a working store with room for each missing piece.");
+        }
+
+        Check checkStores() {
+            return stores.isEmpty() ? Check.ok("No store is failing") : Check.warning(
+                    Phrases.count(stores.size(), "store does", "stores do") + " not work",
+                    stores.stream().limit(NAMED_STORES).map(FailingStore::sentence).collect(Collectors.joining(" ")));
+        }
     }
 
     private final Database database;
+    private final BooleanSupplier isDirectoryUp;
+    private final LatestCheck piecesCheck = new LatestCheck(Topic.PIECES);
+    private final LatestCheck storesCheck = new LatestCheck(Topic.STORES);
     private volatile Optional<Problems> latest = Optional.empty();
 
-    public StoreProblemsJob(Database database) {
+    public StoreProblemsJob(Database database, BooleanSupplier isDirectoryUp, HealthChecks health) {
         this.database = database;
+        this.isDirectoryUp = isDirectoryUp;
+        health.add(Topic.PIECES, piecesCheck::get);
+        health.add(Topic.STORES, storesCheck::get);
     }
 
     @Override
@@ -62,14 +95,24 @@ public final class StoreProblemsJob implements Job {
 
     @Override
     public Duration step(Instant now) {
+        if (!isDirectoryUp.getAsBoolean()) {
+            latest = Optional.empty();
+            return MIN_INTERVAL;
+        }
         long begun = System.nanoTime();
         try {
-            latest = Optional.of(count());
+            Problems problems = count();
+            Duration pause = MIN_INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - begun));
+            latest = Optional.of(problems);
+            piecesCheck.set(problems.checkPieces(), pause);
+            storesCheck.set(problems.checkStores(), pause);
+            return pause;
         } catch (RuntimeException e) {
             latest = Optional.empty();
+            piecesCheck.fail(e);
+            storesCheck.fail(e);
             throw e;
         }
-        return MIN_INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - begun));
     }
 
     /** Returns the result of the last step; empty before the first one, and after one that failed. */

@@ -64,7 +64,7 @@ public final class RouteTable {
         /api/admin/objects/*                        jax-rs    admin    admin    none     no-store directory
         /api/admin/{chunks/*,blocks/*}              jax-rs    admin    admin    none     no-store
         /api/admin/{storage,database,fsck,jobs/*}   jax-rs    admin    admin    none     no-store
-        /api/admin/directory                        jax-rs    admin    admin    none     no-store
+        /api/admin/{directory,health}               jax-rs    admin    admin    none     no-store
         /api/admin/directory/switch                 jax-rs    admin    admin    none     no-store directory
         /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
         /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store directory

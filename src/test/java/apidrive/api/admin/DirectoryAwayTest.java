@@ -96,7 +96,7 @@ class DirectoryAwayTest {
     void an_earlier_administrator_reads_the_node_but_changes_nothing() {
         for (String path : List.of("session", "node", "directory", "storage", "jobs", "network", "network/repair",
                 "network/risk", "network/unreachable-owners", "slots", "chunks", "blocks", "clients", "database",
-                "settings", "history")) {
+                "settings", "history", "health")) {
             assertThat(earlierAdmin.get(path).status()).as(path).isEqualTo(200);
         }
         assertThat(earlierAdmin.get("directory").document().get("Safety")).isEmpty();

@@ -20,6 +20,10 @@ import java.util.UUID;
 import apidrive.api.admin.FaultTolerance.Network;
 import apidrive.cluster.failover.DirectoryGroup.View;
 import apidrive.cluster.failover.Roster;
+import apidrive.common.health.Check;
+import apidrive.common.health.Finding;
+import apidrive.common.health.Health;
+import apidrive.common.health.Topic;
 import apidrive.directory.connection.DirectoryCopies;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +31,8 @@ import org.junit.jupiter.api.Test;
 class FaultToleranceTest {
     private static final Roster THREE = roster(4, FULL, PRIMARY, STANDBY, STANDBY);
     private static final GroupStatus HEALTHY = atWork(THREE);
-    private static final Network COMPLETE = new Network(false, 3, 3, 3, 2, false);
+    private static final Network COMPLETE = new Network(false, 3, 3, 3, 2);
+    private static final Health CHECKED = new Health(List.of(new Finding(Topic.COPIES, "a", Check.ok("Counted"))));
 
     @Test
     void three_voters_at_work_may_lose_one_machine() {
@@ -63,9 +68,24 @@ class FaultToleranceTest {
 
     @Test
     void none_may_fail_unless_the_chunks_survive_it_too() {
-        assertThat(of(HEALTHY, new Network(false, 3, 3, 3, 1, false)).mayFail()).as("one confirms").isZero();
-        assertThat(of(HEALTHY, new Network(false, 3, 3, 3, 3, false)).mayFail()).as("all must confirm").isZero();
-        assertThat(of(HEALTHY, new Network(false, 3, 3, 3, 2, true)).mayFail()).as("copies are missing").isZero();
+        assertThat(of(HEALTHY, new Network(false, 3, 3, 3, 1)).mayFail()).as("one confirms").isZero();
+        assertThat(of(HEALTHY, new Network(false, 3, 3, 3, 3)).mayFail()).as("all must confirm").isZero();
+    }
+
+    @Test
+    void none_may_fail_while_any_check_is_unknown_or_critical() {
+        for (Topic topic : Topic.values()) {
+            assertThat(with(topic, Check.unknown("Not run", "")).mayFail()).isZero();
+            assertThat(with(topic, Check.critical("Full", "")).mayFail()).isZero();
+        }
+        assertThat(with(Topic.DISK, Check.critical("A disk is full", "")).sentence()).contains("A disk is full");
+    }
+
+    @Test
+    void only_a_warning_about_copies_ends_the_promise() {
+        assertThat(with(Topic.COPIES, Check.warning("Missing", "")).mayFail()).isZero();
+        assertThat(with(Topic.DIRECTORY_PAGES, Check.warning("Damaged", "")).mayFail()).isZero();
+        assertThat(with(Topic.BACKUP, Check.warning("None", "")).mayFail()).isOne();
     }
 
     @Test
@@ -74,16 +94,21 @@ class FaultToleranceTest {
         assertThat(ofCluster(1, OptionalInt.of(2), COMPLETE)).as("asynchronous").isZero();
         assertThat(ofCluster(2, OptionalInt.of(1), COMPLETE)).as("one standby").isZero();
         assertThat(ofCluster(2, OptionalInt.empty(), COMPLETE)).as("unknown standbys").isZero();
-        assertThat(ofCluster(2, OptionalInt.of(2), new Network(false, 3, 1, 3, 2, false))).isZero();
+        assertThat(ofCluster(2, OptionalInt.of(2), new Network(false, 3, 1, 3, 2))).isZero();
     }
 
     private static FaultTolerance of(GroupStatus group, Network network) {
         return new FaultTolerance(Optional.of(new DirectoryCopies(2, OptionalInt.of(2), List.of(), group.lags())),
-                Optional.of(group), List.of(), network);
+                Optional.of(group), List.of(), network, CHECKED);
+    }
+
+    private static FaultTolerance with(Topic topic, Check check) {
+        return new FaultTolerance(of(HEALTHY, COMPLETE).names(), Optional.of(HEALTHY), List.of(), COMPLETE,
+                new Health(List.of(new Finding(topic, "a", check))));
     }
 
     private static int ofCluster(int confirmed, OptionalInt standbys, Network network) {
         return new FaultTolerance(Optional.of(new DirectoryCopies(confirmed, standbys, List.of(), Map.of())),
-                Optional.empty(), List.of("a", "b", "c"), network).mayFail();
+                Optional.empty(), List.of("a", "b", "c"), network, CHECKED).mayFail();
     }
 }

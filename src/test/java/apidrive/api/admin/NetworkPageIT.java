@@ -122,7 +122,7 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.awaitNotice("This server is read-only");
         browser.await("that it shows", () -> row(firstNode).contains("read-only"));
         browser.show("overview");
-        assertThat(browser.text()).contains("This server is read-only");
+        browser.awaitText(" is read-only");
         browser.signIn(NODES.get(1));
         browser.show("servers");
         browser.await("that others know", () -> row(firstNode).contains("read-only"));

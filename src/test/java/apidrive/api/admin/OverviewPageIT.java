@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Screen;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,7 +86,7 @@ class OverviewPageIT {
         browser.screenshot("admin-rows-dialog");
         browser.find("[name=quota]").clear();
         browser.click("Save");
-        browser.awaitText(HEALTHY);
+        browser.await("that the space has room", () -> !browser.text().contains("The space “busy”"));
         admin.json("DELETE", "accounts/busy");
     }
 
@@ -96,17 +97,32 @@ class OverviewPageIT {
 
         browser.show("overview");
         browser.awaitText("The space “mara” is nearly full");
-        assertThat(browser.text()).contains("This server is read-only").doesNotContain("healthy");
+        assertThat(browser.text()).contains(" is read-only").doesNotContain("healthy");
         assertThat(browser.violations()).isEmpty();
         browser.screenshot("admin-attention");
 
         browser.click("Make it active");
-        browser.awaitText("· a space is nearly full");
+        browser.awaitText(HEALTHY);
         browser.click("Change the limit");
         browser.await("the dialog", () -> browser.find("[name=quota]").isDisplayed());
         browser.find("[name=quota]").clear();
         browser.click("Save");
+        browser.await("that the space has room", () -> !browser.text().contains("The space “mara”"));
+    }
+
+    @Test
+    void lists_what_was_checked() {
+        browser.show("overview");
         browser.awaitText(HEALTHY);
+        browser.clickOn(".checks summary");
+
+        browser.awaitText("No chunk lacks a copy");
+        for (Screen screen : Screen.toCheck()) {
+            browser.emulate(screen);
+            browser.screenshot("admin-checks-" + screen);
+            assertThat(browser.violations()).as("%s", screen).isEmpty();
+        }
+        browser.size(1280, 900);
     }
 
     @Test
@@ -172,7 +188,7 @@ class OverviewPageIT {
 
             browser.signIn(full);
             browser.show("overview");
-            browser.awaitText("The disk of this server is full");
+            browser.awaitText("The disk of localhost:8080 is full");
         } finally {
             browser.signIn(node);
         }
@@ -185,7 +201,7 @@ class OverviewPageIT {
         try {
             browser.show("overview");
             browser.awaitText("· damaged data\n");
-            browser.awaitText("1 chunk is damaged on this server");
+            browser.awaitText("1 chunk is damaged on localhost:8080");
         } finally {
             node.database().execute("UPDATE apidrive.chunk SET damaged_at = NULL");
         }

@@ -55,7 +55,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.size(1280, 900);
 
         browser.show("overview");
-        browser.awaitText("1 server away");
+        browser.awaitText("· server away");
         assertThat(browser.text()).contains("Server " + name + " has been away").doesNotContain("healthy");
         browser.screenshot("admin-server-away");
         browser.show("diagnostics/repair");

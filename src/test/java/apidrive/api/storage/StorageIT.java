@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.client.http.ServerResponse;
+import apidrive.common.health.Result;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.directory.Spaces;
@@ -100,7 +101,7 @@ class StorageIT {
         TestClient finn = invite(admin, "finn");
         Database runner = new Database(node.database().runner());
         SpaceStorage onFiveServers = new SpaceStorage(runner, new Spaces(runner),
-                new SpaceStorage.Network(3, () -> 5, () -> false));
+                new SpaceStorage.Network(3, () -> 5, () -> Result.OK));
         Caller caller = new Caller("test", "", true, Optional.empty(), Optional.empty(), List.of());
         String settings = "/api/drive/account/spaces/finn";
         finn.ok("PUT", settings, "Copies", 1);  // the space is empty, so this leaves no trace

@@ -18,6 +18,8 @@ import apidrive.chunk.Put;
 import apidrive.cluster.replication.MemoryHealQueue;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.replication.replica.ReplicaStore;
+import apidrive.common.health.Result;
+import apidrive.common.problem.Problem;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
@@ -35,6 +37,7 @@ class SyncJobTest {
     private final ChunkService service = new ChunkService(store, store, new MemoryBlockList(), () -> NOON, MONTH,
             new ChunkService.Limits(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
     private final Set<NodeId> listed = new TreeSet<>();
+    private final Set<String> failingCalls = new TreeSet<>();
 
     @AfterEach
     void close() {
@@ -64,6 +67,41 @@ class SyncJobTest {
         assertThat(sync.hasEndedSecondRound()).isTrue();
     }
 
+    @Test
+    void copies_are_unknown_until_the_second_round_has_ended() {
+        SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
+        runRound(sync, NOON);
+        assertThat(sync.check().result()).isEqualTo(Result.UNKNOWN);
+
+        runRound(sync, NOON.plus(SyncJob.SECOND_ROUND_DELAY));
+
+        assertThat(sync.check().result()).isEqualTo(Result.OK);
+    }
+
+    @Test
+    void copies_are_unknown_until_a_failed_comparison_is_repeated() {
+        SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
+        Instant second = NOON.plus(SyncJob.SECOND_ROUND_DELAY);
+        failingCalls.addAll(List.of("summaries", "list"));
+        runRound(sync, NOON);
+        runRound(sync, second);
+        assertThat(sync.check().result()).isEqualTo(Result.UNKNOWN);
+
+        failingCalls.clear();
+        runRound(sync, second.plus(SyncJob.RETRY_DELAY));
+
+        assertThat(sync.check().result()).isEqualTo(Result.OK);
+    }
+
+    @Test
+    void compares_all_ids_if_the_summaries_fail() {
+        failingCalls.add("summaries");
+
+        run(NOON, Duration.ofMinutes(5));
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(network.ranking());
+    }
+
     private void runRound(SyncJob sync, Instant now) {
         for (int step = 0; step <= network.size; step++) {
             sync.step(now);
@@ -81,6 +119,9 @@ class SyncJobTest {
     private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
                 new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
+            if (failingCalls.contains(method.getName())) {
+                throw Problem.PEER_FAILED.because("no answer in time");
+            }
             switch (method.getName()) {
                 case "summaries":
                     return store.summaries(List.of(IdPrefix.ALL), (int) arguments[1], NOON, NOON.plusSeconds(1));

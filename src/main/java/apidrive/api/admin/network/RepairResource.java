@@ -22,6 +22,8 @@ import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.cluster.replication.replica.MemberClusterView;
 import apidrive.cluster.status.CompleteReplicas;
 import apidrive.cluster.status.ReplicationStatusCollector;
+import apidrive.common.health.HealthChecks;
+import apidrive.common.health.Result;
 import apidrive.common.job.JobRunner;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.Document;
@@ -54,6 +56,7 @@ public final class RepairResource {
     private final Audit audit;
     private final LeaseClock clock;
     private final int copies;
+    private final HealthChecks checks;
 
     /**
      * @param isNeeded   whether a directory on this machine has data, or releases that it has not sent yet
@@ -63,7 +66,7 @@ public final class RepairResource {
      */
     public RepairResource(MemberClusterView network, RepairJobs repair, BooleanSupplier isNeeded, LongSupplier pieces,
             Runnable pieceScrub, ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs,
-            Audit audit, LeaseClock clock, int copies) {
+            Audit audit, LeaseClock clock, int copies, HealthChecks checks) {
         this.network = network;
         this.repair = repair;
         this.isNeeded = isNeeded;
@@ -75,6 +78,7 @@ public final class RepairResource {
         this.audit = audit;
         this.clock = clock;
         this.copies = copies;
+        this.checks = checks;
     }
 
     /** Returns the state of the copies, heal, drain and scrub, and the result of the last sync with each server. */
@@ -117,7 +121,8 @@ public final class RepairResource {
         ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))
-                .with("UnderReplicated", lacking.chunks()).with("IsCounted", lacking.isCounted())
+                .with("UnderReplicated", lacking.chunks())
+                .with("IsCounted", lacking.isCounted() && checks.health().copies() != Result.UNKNOWN)
                 .with("Peak", lacking.peak())
                 .with("RepairInSeconds", network.untilRepair().map(Duration::toSeconds).orElse(null));
     }

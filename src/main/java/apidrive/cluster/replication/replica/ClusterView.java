@@ -54,6 +54,11 @@ public interface ClusterView {
         return url(node).orElseThrow(() -> NOT_FOUND.because("server " + node + " has left the network"));
     }
 
+    /** Returns the host and port of a node for people to read, or its id if it is unknown. */
+    default String name(NodeId node) {
+        return url(node).map(URI::getAuthority).orElseGet(node::toString);
+    }
+
     /** Returns the last known load of a node, from 0 (idle) to 1 (full); 0 if unknown. */
     double load(NodeId node);
 

@@ -1,0 +1,79 @@
+package apidrive.app;
+
+import java.util.List;
+
+import apidrive.api.admin.MetricHistory;
+import apidrive.api.admin.SafetyMonitor;
+import apidrive.api.admin.health.DriveChecks;
+import apidrive.api.admin.health.ServerChecks;
+import apidrive.api.admin.node.ChunkTable;
+import apidrive.api.admin.node.DatabaseStatistics;
+import apidrive.chunk.ChunkService;
+import apidrive.cluster.membership.Membership;
+import apidrive.cluster.status.PeerHealth;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.health.HealthChecks;
+import apidrive.common.health.Topic;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
+import apidrive.directory.dump.RevivedPins;
+import apidrive.directory.ldap.LdapRun;
+import apidrive.directory.mail.MailStatus;
+
+/** The part of a node that checks the health of the drive. Other modules add the checks of their own jobs. */
+final class HealthModule {
+    private final NodeContext context;
+    private final HealthChecks health;
+    private final MembershipModule network;
+    private final PeerHealth peers;
+
+    HealthModule(NodeContext context, StorageModules storage, AdminModule admin, JobRunner jobs) {
+        this.context = context;
+        this.health = context.health();
+        this.network = storage.network();
+        this.peers = new PeerHealth(health, network.view(), network.client());
+        addServerChecks(storage.local().service(), admin.history(), jobs);
+        addDriveChecks(admin.safety());
+    }
+
+    /** Strangers in an open network get no report. */
+    List<PeerRoute> routes() {
+        return network.isClosed() ? List.of(peers) : List.of();
+    }
+
+    void start(JobRunner jobs) {
+        health.jobs().forEach(jobs::start);
+        if (network.isClosed() && context.directory().isFullNode()) {
+            health.setPeers(peers::findings);
+            jobs.start(peers);
+        }
+    }
+
+    private void addServerChecks(ChunkService chunks, MetricHistory history, JobRunner jobs) {
+        ServerChecks server = new ServerChecks(context.config().url().getAuthority());
+        Membership membership = network.membership();
+        Database database = context.database();
+        health.poll(Topic.DISK, () -> server.disk(context.disk().state()));
+        health.poll(Topic.SLOTS, () -> server.slots(chunks.slots(), membership.self().profile().offersRoom()));
+        health.poll(Topic.DATABASE, () -> server.database(new DatabaseStatistics(database).unsafeSettings()));
+        health.poll(Topic.CHUNKS, () -> server.chunks(new ChunkTable(database).countDamaged()));
+        health.add(Topic.JOBS, () -> server.jobs(jobs.statuses()));
+        health.add(Topic.REQUESTS, () -> server.requests(history.all()));
+        health.add(Topic.MEMBERSHIP,
+                () -> server.membership(membership.self().profile().declared(), membership.rejections().mismatch()));
+        health.add(Topic.DIRECTORY_SERVER, () -> server.directoryServer(context.directory().group().localProblem()));
+    }
+
+    private void addDriveChecks(SafetyMonitor safety) {
+        Database directory = context.directoryDatabase();
+        int copies = context.config().network().copies();
+        health.add(Topic.DIRECTORY, () -> DriveChecks.directory(context.directory().connection().state()));
+        health.add(Topic.SERVERS, () -> DriveChecks.servers(network.view(), network.membership().table(), copies));
+        health.add(Topic.NAMES, safety::checkNames);
+        health.poll(Topic.RESTORED_FILES, () -> DriveChecks.restoredFiles(new RevivedPins(directory).count()));
+        health.poll(Topic.LDAP, () -> LdapRun.check(directory));
+        if (context.config().access().smtp().isPresent()) {
+            health.poll(Topic.MAIL, new MailStatus(directory)::check);
+        }
+    }
+}

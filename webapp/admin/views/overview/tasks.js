@@ -1,0 +1,52 @@
+// What an administrator should do although the drive may be healthy, in the form of problems.js.
+
+import * as api from '../../api.js';
+import { bytes, plural } from '../../format.js';
+import { edit } from '../people/dialogs.js';
+
+const NEARLY_FULL = 0.9;
+const PUBLIC_SPACES = ['public', 'sos', 'dtfc', 'hifadhi']; // they have no account
+
+/** Returns the tasks, the most urgent first. */
+export const tasksOf = ({ setup = [], owners = [], spaces = [] }, tools) => [
+  ...setup.map(setupMistake),
+  ...(owners.length > 0 ? [keptForOthers(owners)] : []),
+  ...spaces.filter((space) => isNearlyFull(space.Used, space.Quota)).map((space) => spaceFull(space, tools)),
+  ...spaces.filter((space) => isNearlyFull(space.RowBytes, space.RowLimit)).map((space) => rowsFull(space, tools)),
+];
+
+const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
+
+const fullness = (used, limit) => (used >= limit ? 'full' : 'nearly full');
+
+const setupMistake = ({ Kind, Title, Text }) => ({
+  key: `setup ${Kind}`, title: Title, text: Text,
+  actions: [['What to do', '../docs/install.html#warnings-about-the-installation']],
+});
+
+const keptForOthers = (owners) => ({
+  key: 'owners',
+  title: `Space is held for ${plural(owners.length, 'directory that does', 'directories that do')} not answer`,
+  actions: [['Show servers', '#servers']],
+});
+
+const spaceFull = ({ Name, Used, Quota }, tools) => ({
+  key: `space ${Name}`,
+  title: `The space “${Name}” is ${fullness(Used, Quota)}`,
+  text: `It uses ${bytes(Used)} of ${bytes(Quota)}.`,
+  actions: [makeRoom(Name, tools)],
+});
+
+const rowsFull = ({ Name, RowBytes, RowLimit }, tools) => ({
+  key: `rows ${Name}`,
+  title: `The space “${Name}” has ${RowBytes >= RowLimit ? 'no' : 'little'} room for more files`,
+  text: `Its names, versions, links and recent changes take ${bytes(RowBytes)} of ${bytes(RowLimit)}. `
+    + 'This room depends on the storage limit.',
+  actions: [makeRoom(Name, tools), ['What to do', '../docs/limits.html#the-rows-of-a-space']],
+});
+
+const makeRoom = (name, tools) => (PUBLIC_SPACES.includes(name) ? ['Show files', `#files/${name}/`]
+  : ['Change the limit', async () => {
+    const all = await api.get('accounts');
+    await edit(all.find((one) => one.Name === name), all.filter((one) => !one.IsGroup), tools);
+  }]);
