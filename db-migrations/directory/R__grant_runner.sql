@@ -2,7 +2,7 @@
 -- of the role changes.
 GRANT USAGE ON SCHEMA directory TO "${runner}";
 GRANT SELECT ON directory.flyway_schema_history TO "${runner}";
-GRANT SELECT, INSERT, UPDATE ON directory.identity, directory.data_fingerprint TO "${runner}";
+GRANT SELECT, INSERT, UPDATE ON directory.identity, directory.data_fingerprint, directory.guarded_clock TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.join_token TO "${runner}";
 GRANT SELECT, UPDATE ON directory.policy TO "${runner}";

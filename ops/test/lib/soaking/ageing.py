@@ -15,7 +15,7 @@ RARE_JOBS = ["log-cleanup", "ended-shares", "sessions"]
 RESCAN_BUCKETS = f"""
     UPDATE directory.entry SET stored_at = aged.stored_at FROM directory.version AS aged
      WHERE aged.entry = entry.entry AND aged.media_type = '{LOG_TYPE}' AND aged.stored_at < entry.stored_at;
-    UPDATE directory.lifecycle SET day = date_trunc('day', now()), waits_until = now() WHERE waits_until > now()"""
+    UPDATE directory.lifecycle SET day = date_trunc('day', now()), waits_until = now() WHERE day > now()"""
 
 
 class Retention(typing.NamedTuple):

@@ -19,6 +19,7 @@ import apidrive.api.admin.SwitchResource;
 import apidrive.api.admin.auth.FirstLink;
 import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
+import apidrive.api.admin.drive.ClockResource;
 import apidrive.api.admin.drive.FsckResource;
 import apidrive.api.admin.drive.ReleaseResource;
 import apidrive.api.admin.health.DriveHealthResource;
@@ -54,6 +55,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.SessionExpiry;
 import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.inline.InlineCheck;
 import apidrive.directory.inline.InlineUsageJob;
@@ -209,7 +211,8 @@ final class AdminModule implements AutoCloseable {
     }
 
     private List<Object> maintenanceResources(PieceModule stored) {
-        return List.of(fsckResource(stored), new ReleaseResource(database, directory, clock, audit));
+        return List.of(fsckResource(stored), new ReleaseResource(database, directory, clock, audit),
+                new ClockResource(new GuardedClock(directory, clock), audit));
     }
 
     private String url(NodeId node) {

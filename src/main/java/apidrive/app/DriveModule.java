@@ -40,6 +40,7 @@ import apidrive.directory.access.BucketNames;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.DirectoryDisk;
+import apidrive.directory.connection.GuardedClockJob;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.connection.SparseIndexJob;
 import apidrive.directory.dav.Resources;
@@ -181,6 +182,10 @@ final class DriveModule implements AutoCloseable {
 
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
+        jobs.add(new GuardedClockJob(context.guardedClock(), context.directory().connection(), lock));
+        if (context.directory().isFullNode()) {
+            context.health().poll(Topic.CLOCK, context.guardedClock()::check);
+        }
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(),
                 capacity::ifComplete)));

@@ -55,7 +55,7 @@ final class DtfcModule implements AutoCloseable {
 
     Stream<Object> adminResources(Audit audit) {
         return Stream.of(new DtfcResource(context.directoryDatabase(), switches, tombstones, audit),
-                new DtfcPurgeResource(new Purge(contents, context.clock()), audit));
+                new DtfcPurgeResource(new Purge(contents, context.guardedClock()), audit));
     }
 
     Protocol protocol() {

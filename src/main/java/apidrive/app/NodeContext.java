@@ -12,6 +12,7 @@ import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.directory.Spaces;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.connection.JobLock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -40,6 +41,10 @@ record NodeContext(NodeConfig config, NodeKeys keys, Database database, Director
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */
     Database directoryDatabase() {
         return directory.connection().database();
+    }
+
+    GuardedClock guardedClock() {
+        return new GuardedClock(directoryDatabase(), clock);
     }
 
     DirectoryEpochs epochs() {

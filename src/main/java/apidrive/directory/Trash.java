@@ -39,7 +39,7 @@ public final class Trash {
     private static final String ITEMS = """
             SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id, deleted_by
               FROM directory.trash JOIN directory.entry USING (space, entry)
-             WHERE space = ? AND ends_at > ?
+             WHERE space = ? AND ends_at > (SELECT directory.guarded(?))
                AND (? AND COALESCE(moved_at, deleted_at) > ?
                     OR EXISTS (SELECT FROM directory.right_in_force AS granted
                                 WHERE granted.space = trash.space AND granted.entry = trash.entry
@@ -50,13 +50,16 @@ public final class Trash {
     private static final String OF_GROUP = ITEMS + """
             AND group_id = ? AND starts_with(path, ?) AND (octet_length(path), -entry) > (?, ?)
             ORDER BY octet_length(path), -entry LIMIT ?""";
-    private static final String REMOVE =
-            "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? RETURNING ends_at";
-    private static final String END =
-            "SELECT ends_at FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? FOR UPDATE";
+    private static final String REMOVE = """
+            DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > (SELECT directory.guarded(?))
+            RETURNING ends_at""";
+    private static final String END = """
+            SELECT ends_at FROM directory.trash
+             WHERE space = ? AND entry = ? AND ends_at > (SELECT directory.guarded(?)) FOR UPDATE""";
     private static final String IS_PARTIAL =
             "SELECT FROM directory.trash WHERE space = ? AND entry = ? AND is_partial";
-    private static final String SET_END = "UPDATE directory.trash SET ends_at = ? WHERE space = ? AND entry = ?";
+    private static final String SET_END =
+            "UPDATE directory.trash SET ends_at = directory.guarded(?) WHERE space = ? AND entry = ?";
 
     /**
      * A file or folder in the trash.

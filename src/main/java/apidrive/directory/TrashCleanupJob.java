@@ -37,9 +37,10 @@ public final class TrashCleanupJob implements Job {
 
     private static final String TURNS = """
             SELECT space, name, owner FROM directory.trash JOIN directory.space USING (space)
-             WHERE ends_at <= ? GROUP BY space, name, owner ORDER BY min(ends_at)""";
+             WHERE ends_at <= (SELECT directory.guarded(?)) GROUP BY space, name, owner ORDER BY min(ends_at)""";
     private static final String DUE = """
-            SELECT entry FROM directory.trash WHERE ends_at <= ? AND space = ? AND owner IS NOT DISTINCT FROM ?::text
+            SELECT entry FROM directory.trash
+             WHERE ends_at <= (SELECT directory.guarded(?)) AND space = ? AND owner IS NOT DISTINCT FROM ?::text
              ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED""";
     /** The order makes the planner use the index on the parent, whatever its statistics say. */
     private static final String CHILDREN = """

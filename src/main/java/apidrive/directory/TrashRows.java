@@ -22,8 +22,10 @@ final class TrashRows {
     private static final String INSERT = """
             INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner, is_moved, deleted_by,
                                          group_id, deleted_with)
-            SELECT space, entry, path, now, COALESCE(ends_at, now + make_interval(days => history_days)), owner,
-                   is_moved, deleted_by, group_id, deleted_with
+            SELECT space, entry, path, now,
+                   CASE WHEN ends_at <= now THEN directory.guarded(ends_at)
+                        ELSE COALESCE(ends_at, now + make_interval(days => history_days)) END,
+                   owner, is_moved, deleted_by, group_id, deleted_with
               FROM unnest(?::bigint[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[], ?::text[], ?::uuid[],
                           ?::uuid[])
                    AS item (entry, path, ends_at, owner, is_moved, deleted_by, group_id, deleted_with),

@@ -46,7 +46,7 @@ public final class ObjectPins implements PinnedObjects {
     private static final String DELETE_DUE = """
             DELETE FROM directory.object_pin
              WHERE pin = ANY (ARRAY(
-                   SELECT pin FROM directory.object_pin WHERE ends_at <= ?
+                   SELECT pin FROM directory.object_pin WHERE ends_at <= (SELECT directory.guarded(?))
                    ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED))
             RETURNING pin, owner, size""";
 

@@ -54,6 +54,8 @@ final class ParallelJob<K> implements Job {
     private final InstantSource clock;
     private final Map<K, Turn> turns = new HashMap<>();
 
+    private Instant lastStep = Instant.MIN;
+
     /** {@code keys} returns the spaces or stores that need a task at the given time, each with its owner. */
     ParallelJob(Settings settings, Function<Instant, Map<K, ?>> keys, Function<K, Task> newTask,
             Executor executor, InstantSource clock) {
@@ -84,6 +86,11 @@ final class ParallelJob<K> implements Job {
         turns.entrySet().removeIf(turn -> !wanted.containsKey(turn.getKey()) && turn.getValue().dueAt().isDone());
         wanted.forEach((key, owner) -> turns.computeIfAbsent(key,
                 added -> new Turn(newTask.apply(key), owner, CompletableFuture.completedFuture(Instant.MIN))));
+        if (now.plus(RETRY).isBefore(lastStep)) {  // the clock was set back, and repairs must not wait for it
+            turns.keySet().stream().filter(key -> dueAt(key).isBefore(Instant.MAX)).toList()
+                    .forEach(key -> setDue(key, now));
+        }
+        lastStep = now;
         startDue(now);
         failures.forEach(turn -> Futures.join(turn.dueAt()));
         return INTERVAL;

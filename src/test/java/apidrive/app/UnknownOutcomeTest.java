@@ -39,6 +39,7 @@ class UnknownOutcomeTest {
                 AS $$ BEGIN SET LOCAL synchronous_commit = local; RETURN NULL; END $$;
             CREATE TRIGGER confirm AFTER INSERT OR UPDATE ON directory.heartbeat EXECUTE FUNCTION public.confirm();
             CREATE TRIGGER confirm AFTER UPDATE ON directory.job_lock EXECUTE FUNCTION public.confirm();
+            CREATE TRIGGER confirm AFTER UPDATE ON directory.guarded_clock EXECUTE FUNCTION public.confirm();
             CREATE TRIGGER confirm AFTER INSERT ON directory.entry FOR EACH ROW WHEN (NEW.key LIKE 'confirmed%')
                 EXECUTE FUNCTION public.confirm()""";
     private static final String END_WAITS = "SELECT %s(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";

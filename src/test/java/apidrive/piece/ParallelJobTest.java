@@ -64,6 +64,17 @@ class ParallelJobTest {
         assertThat(started).hasSize(1);
     }
 
+    @Test
+    void goes_on_after_the_clock_was_set_back() {
+        ParallelJob<String> job = job(1, "a");
+        job.step(now);
+        started.remove().run();
+
+        job.step(now.minus(Duration.ofDays(40)));
+
+        assertThat(started).hasSize(1);
+    }
+
     private void runFor(ParallelJob<String> job, int minutes) {
         for (int minute = 0; minute < minutes; minute++) {
             while (!started.isEmpty()) {

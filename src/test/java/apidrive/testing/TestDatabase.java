@@ -209,6 +209,10 @@ public final class TestDatabase implements AutoCloseable {
     public TestDatabase withMovableClock() {
         execute("CREATE SCHEMA clock; GRANT USAGE ON SCHEMA clock TO PUBLIC");
         advanceClock(Duration.ZERO);
+        // The time is meant to have passed, so the guarded clock must not take it for a jump.
+        execute("""
+                CREATE OR REPLACE FUNCTION directory.guarded(calendar timestamptz) RETURNS timestamptz
+                LANGUAGE sql STABLE AS 'SELECT calendar'""");
         execute(String.join(";", texts("""
                 SELECT format('ALTER TABLE %s ALTER %I SET DEFAULT clock.now()', adrelid::regclass, attname)
                   FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum

@@ -12,23 +12,25 @@ import apidrive.common.sql.Sql;
 
 /**
  * Pauses the deletion of bytes. During a pause the directory releases no pin, not even when slots run short, and
- * deletes no piece. So all bytes of the files that exist when the pause is committed stay until it ends. Times are
- * those of the directory's database. Thread-safe.
+ * deletes no piece. So all bytes of the files that exist when the pause is committed stay until it ends. It ends by
+ * the guarded clock of the directory. Thread-safe.
  */
 public final class DeletionPause {
     /**
      * An SQL condition: no pause is in force. It must be part of the statement that chooses what to delete, so that
      * the statement sees no file that was deleted after a pause began.
      */
-    public static final String IS_OVER = "NOT EXISTS (SELECT FROM directory.deletion_pause WHERE ends_at > now())";
+    public static final String IS_OVER =
+            "NOT EXISTS (SELECT FROM directory.deletion_pause WHERE ends_at > directory.guarded(now()))";
 
-    private static final String FORGET_ENDED = "DELETE FROM directory.deletion_pause WHERE ends_at <= now()";
+    private static final String FORGET_ENDED =
+            "DELETE FROM directory.deletion_pause WHERE ends_at <= directory.guarded(now())";
     private static final String BEGIN = """
             INSERT INTO directory.deletion_pause (pause, reason, ends_at)
             VALUES (?, ?, now() + make_interval(secs => ?))""";
     private static final String RENEW = """
             UPDATE directory.deletion_pause SET ends_at = now() + make_interval(secs => ?)
-             WHERE pause = ? AND ends_at > now()""";
+             WHERE pause = ? AND ends_at > directory.guarded(now())""";
     private static final String END = "DELETE FROM directory.deletion_pause WHERE pause = ?";
     private static final String END_AFTER_RESTORE = "DELETE FROM directory.deletion_pause WHERE reason = 'restore'";
 
@@ -50,6 +52,7 @@ public final class DeletionPause {
 
     /** Pauses deletions for a backup, which then reads the directory. Returns the id of the pause. */
     public UUID beginBackup(Duration lease) {
+        directory.update(FORGET_ENDED);
         return directory.inTransaction(connection -> begin(connection, "backup", lease));
     }
 
@@ -67,7 +70,6 @@ public final class DeletionPause {
 
     private static UUID begin(Connection connection, String reason, Duration duration) throws SQLException {
         UUID pause = UUID.randomUUID();
-        Sql.run(connection, FORGET_ENDED);
         Sql.run(connection, BEGIN, pause, reason, seconds(duration));
         return pause;
     }

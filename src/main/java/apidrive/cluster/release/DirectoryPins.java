@@ -13,6 +13,9 @@ import java.util.UUID;
  * transaction.
  */
 public interface DirectoryPins {
+    /** For {@link #releaseDue}: all scheduled pins are due, whatever any clock says. */
+    Instant ANY_TIME = Instant.parse("9999-01-01T00:00:00Z");
+
     /** How long the directory waits before it releases an unknown pin, such as that of an unfinished upload. */
     Duration UNKNOWN_PIN_RETENTION = Duration.ofDays(30);
 
@@ -22,7 +25,10 @@ public interface DirectoryPins {
      */
     Set<UUID> released(Collection<UUID> pins);
 
-    /** Releases at most {@code limit} pins that are scheduled for {@code dueBy} or earlier, except during a pause. */
+    /**
+     * Releases at most {@code limit} pins whose time both {@code dueBy} and the guarded clock have reached, except
+     * during a pause.
+     */
     void releaseDue(Instant dueBy, int limit);
 
     /**

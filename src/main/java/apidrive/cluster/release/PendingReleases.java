@@ -26,10 +26,13 @@ public final class PendingReleases {
                    payer = COALESCE(old.payer, excluded.payer), size = greatest(old.size, excluded.size)""";
     /** The first key is "pins"; the locks of spaces have one key, and never collide. */
     private static final String LOCK_SHARED_PINS = "SELECT pg_advisory_xact_lock(x'70696e73'::integer, 0)";
-    private static final String EXPEDITE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at > ?";
+    private static final String EXPEDITE = """
+            UPDATE directory.pending_release SET due_at = (SELECT directory.guarded(?))
+             WHERE due_at > (SELECT directory.guarded(?))""";
     /** Not IN: if the table was empty when it was analyzed, PostgreSQL would sum the sizes again for each row. */
     private static final String EXPEDITE_OLDEST = """
-            UPDATE directory.pending_release SET due_at = ? WHERE due_at > ? AND pin = ANY (ARRAY(
+            UPDATE directory.pending_release SET due_at = (SELECT directory.guarded(?))
+             WHERE due_at > (SELECT directory.guarded(?)) AND pin = ANY (ARRAY(
                 SELECT pin FROM (SELECT pin, size + %1$d AS own,
                                         sum(size + %1$d) OVER (ORDER BY due_at DESC, pin) AS with_newer
                                    FROM directory.pending_release WHERE payer = ?) AS deleted

@@ -22,7 +22,6 @@ public final class PinReleaseJob implements Job {
     private static final int MAX_ATTEMPTS = 30;  // so that a failing node cannot hold up later releases forever
     private static final Duration COUNT_INTERVAL = Duration.ofMinutes(1);
     private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration ANY_WINDOW = Duration.ofDays(36_500);  // longer than every restore window
     private static final int BATCH = ReplicaStore.MAX_IDS;
 
     /**
@@ -80,7 +79,7 @@ public final class PinReleaseJob implements Job {
         Instant running = runningTime.instant();
         expire(running);
         if (!isBehind.test(now)) {
-            directory.pins().releaseDue(needsSlots(running) ? now.plus(ANY_WINDOW) : now, BATCH);
+            directory.pins().releaseDue(needsSlots(running) ? DirectoryPins.ANY_TIME : now, BATCH);
         }
         if (!running.isBefore(sendAgainAt) && !send()) {
             sendAgainAt = running.plus(SEND_RETRY);

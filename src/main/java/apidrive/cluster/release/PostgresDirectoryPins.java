@@ -54,7 +54,8 @@ public final class PostgresDirectoryPins implements DirectoryPins {
             RETURNING unknown_pin.pin""".formatted(RUNNING_TIME, DeletionPause.IS_OVER);
     private static final String DELETE_DUE = """
             WITH due AS (
-                SELECT pin FROM directory.pending_release WHERE due_at <= ? AND %s
+                SELECT pin FROM directory.pending_release
+                 WHERE due_at <= (SELECT CASE WHEN ? THEN 'infinity' ELSE directory.guarded(?) END) AND %s
                  ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
             deleted AS (
                 DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin
@@ -102,7 +103,8 @@ public final class PostgresDirectoryPins implements DirectoryPins {
 
     @Override
     public void releaseDue(Instant dueBy, int limit) {
-        directory.inTransactionByIndex(connection -> release(connection, rows(connection, DELETE_DUE, dueBy, limit)));
+        directory.inTransactionByIndex(connection ->
+                release(connection, rows(connection, DELETE_DUE, dueBy.equals(ANY_TIME), dueBy, limit)));
     }
 
     @Override

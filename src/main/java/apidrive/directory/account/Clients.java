@@ -45,7 +45,7 @@ public record Clients(Database database) {
             DELETE FROM directory.device_wipe AS wipe WHERE hash = ?
             RETURNING concat_ws(' ', (SELECT name FROM directory.account WHERE account = wipe.account), name)""";
     private static final String DELETE_OLD_WIPES =
-            "DELETE FROM directory.device_wipe WHERE created_at < now() - interval '1 year'";
+            "DELETE FROM directory.device_wipe WHERE created_at < directory.guarded(now()) - interval '1 year'";
 
     /**
      * A device, key or session.

@@ -62,7 +62,8 @@ public final class Credentials {
             SELECT name FROM directory.credential
              WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password' FOR UPDATE""";
     private static final String DELETE = "DELETE FROM directory.credential WHERE id = ?";
-    private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
+    private static final String DELETE_ENDED =
+            "DELETE FROM directory.credential WHERE ends_at <= (SELECT directory.guarded(now()))";
     private static final String LOCK_ACCOUNT =
             "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     private static final String LOCK_ACCOUNT_OF_SESSION = """

@@ -87,7 +87,8 @@ public final class Sessions {
             "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String DELETE_CREATED_BY = "DELETE FROM directory.session WHERE creator = ?";
     /** An idle session admits no new request, but its row stays: it may be idle because of a long transfer. */
-    private static final String DELETE_ENDED = "DELETE FROM directory.session WHERE ends_at <= now()";
+    private static final String DELETE_ENDED =
+            "DELETE FROM directory.session WHERE ends_at <= (SELECT directory.guarded(now()))";
 
     /** How a client uses the secret of its session. */
     public enum Kind {

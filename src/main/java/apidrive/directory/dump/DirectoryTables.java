@@ -19,7 +19,7 @@ final class DirectoryTables {
             "thumbnail", "moved_entry");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
-            "data_fingerprint");
+            "data_fingerprint", "guarded_clock");
     /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */
     private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks", "changed_entry", "total",
             "search_name", "text_space", "text_queue", "text_file");

@@ -8,6 +8,7 @@ import apidrive.common.sql.Schema;
 import apidrive.common.sql.SchemaVersion;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.connection.GuardedClock;
 
 /**
  * Restores the dump of this build or of any earlier one. The rows go into the tables that they were dumped from, and
@@ -50,6 +51,7 @@ public record DumpRestore(Dump dump, Migrations migrations) {
         }
         TimeLimit.runDeferredTriggers(owner);  // a table with waiting triggers cannot be altered
         migrations.apply(owner, runner);
+        GuardedClock.startRestored(owner);
     }
 
     private void requireKnown(int dumped, Connection any) throws SQLException {

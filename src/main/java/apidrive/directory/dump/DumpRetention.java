@@ -40,9 +40,9 @@ final class DumpRetention {
     static Set<SignedDump> kept(Map<SignedDump, Boolean> dumps, long olderBytes) {
         List<SignedDump> sorted = dumps.keySet().stream().sorted(SignedDump.NEWEST_FIRST).toList();
         Set<SignedDump> kept = new HashSet<>();
-        within(EARLIER_EPOCHS, sorted.get(0), newestBy(SignedDump::epoch, sorted)).forEach(kept::add);
+        lastOfEpochs(sorted, sorted).forEach(kept::add);
         List<SignedDump> complete = sorted.stream().filter(dumps::get).toList();
-        within(EARLIER_EPOCHS, sorted.get(0), newestBy(SignedDump::epoch, complete)).forEach(kept::add);
+        lastOfEpochs(sorted, complete).forEach(kept::add);
         complete.stream().limit(COMPLETE).forEach(kept::add);
         long left = olderBytes;
         Comparator<SignedDump> completeFirst = Comparator.comparing(dump -> !dumps.get(dump));
@@ -52,6 +52,14 @@ final class DumpRetention {
             }
         }
         return kept;
+    }
+
+    /** One date may be wrong, so an epoch ends only when two dumps that are over a day apart agree on its age. */
+    private static Stream<SignedDump> lastOfEpochs(List<SignedDump> sorted, List<SignedDump> candidates) {
+        List<SignedDump> lastDay = within(Duration.ofDays(1), sorted.get(0), sorted).toList();
+        Stream<SignedDump> second = sorted.stream().filter(dump -> !lastDay.contains(dump)).limit(1);
+        return Stream.concat(Stream.of(sorted.get(0)), second)
+                .flatMap(newest -> within(EARLIER_EPOCHS, newest, newestBy(SignedDump::epoch, candidates)));
     }
 
     /**

@@ -22,8 +22,9 @@ public final class History {
     static final long MIN_BUDGET = 1_000_000_000;
     /** The budget in bytes, as an expression on a row of {@code space}. */
     public static final String BUDGET = """
-            CASE WHEN quota IS NULL THEN GREATEST(%d, CASE WHEN peak_until > now() THEN 2 * peak END)
-                 ELSE GREATEST(quota, CASE WHEN peak_until > now() THEN peak END) END""".formatted(MIN_BUDGET);
+            CASE WHEN quota IS NULL THEN GREATEST(%1$d, CASE WHEN peak_until > %2$s THEN 2 * peak END)
+                 ELSE GREATEST(quota, CASE WHEN peak_until > %2$s THEN peak END) END"""
+            .formatted(MIN_BUDGET, "(SELECT directory.guarded(now()))");
     /**
      * Begins a statement whose parameters are the time (null: that of the database) and the name of a space. The table
      * {@code kept} has the versions that have not expired, each current from {@code since} to {@code until}; the
@@ -34,7 +35,8 @@ public final class History {
     public static final String WITH_VERSIONS = """
             WITH RECURSIVE chosen AS (
                 SELECT *, now - make_interval(days => history_days) AS horizon
-                  FROM (SELECT COALESCE(?::timestamptz, now())) AS given (now), directory.space WHERE name = ?),
+                  FROM directory.guarded(COALESCE(?::timestamptz, now())) AS given (now), directory.space
+                 WHERE name = ?),
             trashed AS (
                 SELECT space, entry, entry AS item, deleted_at, ends_at FROM directory.trash
                  WHERE space = (SELECT space FROM chosen) AND ends_at < '%s'
@@ -72,7 +74,8 @@ public final class History {
             UPDATE directory.space SET peak = new.size, peak_until = new.until
               FROM (SELECT ?::bigint, ?::timestamptz) AS new (size, until)
              WHERE name = ? AND quota IS NULL
-               AND (peak IS NULL OR peak_until <= now() OR (peak, peak_until) < (new.size, new.until))""";
+               AND (peak IS NULL OR peak_until <= directory.guarded(now())
+                    OR (peak, peak_until) < (new.size, new.until))""";
     private static final String BUDGET_OF = "SELECT %s FROM directory.space WHERE name = ?".formatted(BUDGET);
     private static final String SURPLUS = WITH_VERSIONS + """
             , ranked AS MATERIALIZED (

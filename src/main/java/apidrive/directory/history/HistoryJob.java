@@ -98,6 +98,7 @@ public final class HistoryJob implements Job {
 
     @Override
     public Duration step(Instant now) {
+        visits.values().removeIf(visit -> visit.at().isAfter(now.plus(REST)));  // the clock was set back
         boolean hasExpired = turns.runNext(now);
         List<Space> spaces = database.inTransactionByIndex(connection -> Sql.rows(connection, SPACES,
                 row -> new Space(row.getInt(1), row.getString(2), row.getLong(3), row.getBoolean(4))));

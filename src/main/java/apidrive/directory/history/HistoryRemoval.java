@@ -23,11 +23,11 @@ record HistoryRemoval(Duration restoreWindow) {
     static final String EXPIRING = """
             SELECT space, name, NULL FROM directory.space
              WHERE (SELECT min(retired_at) FROM directory.version WHERE version.space = space.space)
-                   <= ?::timestamptz - make_interval(days => history_days)""";
+                   <= (SELECT directory.guarded(?)) - make_interval(days => history_days)""";
     private static final String DELETE_EXPIRED = """
             DELETE FROM directory.version WHERE retired_at IS NOT NULL AND ctid = ANY (ARRAY(
                 SELECT ctid FROM directory.version
-                 WHERE space = ? AND retired_at <= (SELECT ?::timestamptz - make_interval(days => history_days)
+                 WHERE space = ? AND retired_at <= (SELECT directory.guarded(?) - make_interval(days => history_days)
                                                       FROM directory.space WHERE space = ?)
                  ORDER BY retired_at LIMIT ?))
             RETURNING content""";

@@ -5,6 +5,7 @@ import java.time.Instant;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.log.ChangeTable;
 
 /**
@@ -35,8 +36,9 @@ public final class LogCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        int changes = database.inTransactionByIndex(connection -> ChangeTable.deleteOld(connection, now, BATCH));
-        int places = database.inTransactionByIndex(connection -> Places.deleteExpired(connection, now, BATCH));
+        Instant guarded = database.autocommit(connection -> GuardedClock.read(connection, now));
+        int changes = database.inTransactionByIndex(connection -> ChangeTable.deleteOld(connection, guarded, BATCH));
+        int places = database.inTransactionByIndex(connection -> Places.deleteExpired(connection, guarded, BATCH));
         return Math.max(changes, places) == BATCH ? PAUSE : INTERVAL;
     }
 }

@@ -39,7 +39,8 @@ public final class JoinTokens {
     private static final String DELETE_OLD = """
             WITH old AS (
                 DELETE FROM directory.join_token
-                 WHERE ends_at < now() - CASE WHEN used_by IS NULL THEN interval '30 days' ELSE interval '1 year' END
+                 WHERE ends_at < directory.guarded(now())
+                           - CASE WHEN used_by IS NULL THEN interval '30 days' ELSE interval '1 year' END
                 RETURNING id)
             DELETE FROM directory.origin WHERE target IN (SELECT id FROM old) AND kind = 'join-token'""";
     private static final String CREATE = """

@@ -87,7 +87,7 @@ public final class HifadhiSpace {
     private static final String DELETE_EXPIRED = """
             DELETE FROM directory.right WHERE ends_at <= now() AND (space, entry, subject) IN (
                 SELECT space, entry, subject FROM directory.right JOIN directory.space USING (space)
-                 WHERE name = 'hifadhi' AND ends_at <= now() LIMIT ?)""";
+                 WHERE name = 'hifadhi' AND ends_at <= (SELECT directory.guarded(now())) LIMIT ?)""";
 
     /**
      * A file in one of the space's top-level folders.

@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.log.Event.Removal;
 import apidrive.directory.right.Caller;
 
@@ -96,8 +97,9 @@ public final class ChangeTable {
 
     /** Makes room in a space: keeps 30 days and the time of its history, or in a public space one day. */
     public static void shorten(Connection connection, int space, Instant now) throws SQLException {
-        Sql.run(connection, SHORTEN, space, now.minus(MIN_PUBLIC_RETENTION), now.minus(MIN_PRIVATE_RETENTION), now,
-                space);
+        Instant guarded = GuardedClock.read(connection, now);
+        Sql.run(connection, SHORTEN, space, guarded.minus(MIN_PUBLIC_RETENTION), guarded.minus(MIN_PRIVATE_RETENTION),
+                guarded, space);
     }
 
     /** Deletes up to {@code limit} rows that are older than a year, the oldest first. Returns their number. */

@@ -41,7 +41,8 @@ public final class Origins {
     private static final String MOVE = "UPDATE directory.origin SET space = ? WHERE target = ANY (?)";
     private static final String DELETE_OLD = """
             DELETE FROM directory.origin
-             WHERE kind IN ('account', 'provider') AND created_at < now() - interval '1 year'
+             WHERE kind IN ('account', 'provider')
+               AND created_at < (SELECT directory.guarded(now())) - interval '1 year'
                AND NOT EXISTS (SELECT FROM directory.provider WHERE id = target)
                AND NOT EXISTS (SELECT FROM directory.account WHERE account = target)""";
 

@@ -21,6 +21,7 @@ import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.ExpiredVersions.Expired;
 import org.slf4j.Logger;
@@ -31,14 +32,13 @@ import org.slf4j.LoggerFactory;
  * the buckets of a space. A step reads in a snapshot, and then deletes each version in a transaction of its own. So
  * writers wait for one deletion at most, and a version that cannot be deleted holds up no other.
  *
- * <p>Each scan applies the rules for one day more than the last one, whatever the clock says. So a node catches up a
- * day in an hour after it was off, and a clock that has jumped by a year does not empty the buckets.
+ * <p>Days are those of the {@link GuardedClock}, so a clock that has jumped by a year does not empty the buckets.
  */
 public final class LifecycleJob implements Job {
     static final Duration IDLE = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleJob.class);
-    private static final Duration BETWEEN_SCANS = Duration.ofHours(1);
+    private static final Duration AFTER_FAILURE = Duration.ofHours(1);
     private static final Duration MAX_DELETING = Duration.ofSeconds(2);  // in one step
 
     /** A restored directory may have rules that their owner had removed, so rules wait while deletions pause. */
@@ -53,7 +53,8 @@ public final class LifecycleJob implements Job {
             """.formatted(DeletionPause.IS_OVER);
     /** A wait of more than two hours stems from a clock that was wrong. */
     private static final String TURNS = """
-            SELECT DISTINCT ON (space) id FROM (%s AND day <= ?) AS due JOIN directory.lifecycle USING (space, id)
+            SELECT DISTINCT ON (space) id FROM (%s AND day <= (SELECT directory.guarded(?))) AS due
+              JOIN directory.lifecycle USING (space, id)
              WHERE waits_until <= ? OR waits_until > ?::timestamptz + interval '2 hours'
              ORDER BY space, waits_until""".formatted(IN_FORCE);
     private static final String SCAN = IN_FORCE + "AND id = ?";
@@ -95,7 +96,7 @@ public final class LifecycleJob implements Job {
             try {
                 advance(scan, now);
             } catch (RuntimeException e) {  // a bucket that always fails must not slow down the others
-                database.update(SAVE, scan.day(), scan.after(), now.plus(BETWEEN_SCANS), scan.id());
+                database.update(SAVE, scan.day(), scan.after(), now.plus(AFTER_FAILURE), scan.id());
                 throw e;
             }
         });
@@ -111,7 +112,9 @@ public final class LifecycleJob implements Job {
         directory.run(Action.UPLOAD, Bucket.path(scan.space(), scan.bucketName()), Caller.LIFECYCLE, change -> {
             if (isInForce(change, scan)) {
                 scan.endUploads(change);
-                Sql.run(change.connection(), SAVE, scan.day().plus(1, DAYS), "", now.plus(BETWEEN_SCANS), scan.id());
+                Instant today = GuardedClock.read(change.connection(), now).truncatedTo(DAYS);
+                Instant next = today.isAfter(scan.day()) ? today : scan.day().plus(1, DAYS);
+                Sql.run(change.connection(), SAVE, next, "", now, scan.id());
             }
         });
     }

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -15,6 +16,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.FileRows;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.s3.LifecycleRule.Current;
 import apidrive.directory.s3.LifecycleRule.Filter;
 import apidrive.directory.s3.LifecycleRule.Noncurrent;
@@ -60,7 +62,8 @@ record LifecycleRows(Connection connection, int space, long bucket) {
     /** Gives rules to a bucket that has none, and schedules their first scan; returns their id. */
     UUID insert(Change change, List<LifecycleRule> rules) throws SQLException {
         UUID id = UUID.randomUUID();
-        Sql.run(connection, INSERT, space, bucket, id, change.now().truncatedTo(DAYS), change.now().plus(FIRST_WAIT));
+        Instant today = GuardedClock.read(connection, change.now()).truncatedTo(DAYS);
+        Sql.run(connection, INSERT, space, bucket, id, today, change.now().plus(FIRST_WAIT));
         change.rows().add(1);
         for (int number = 0; number < rules.size(); number++) {
             LifecycleRule rule = rules.get(number);

@@ -20,18 +20,18 @@ public final class MultipartCleanupJob implements Job {
 
     private static final String TURNS = """
             SELECT space, name, NULL FROM directory.multipart_upload JOIN directory.space USING (space)
-             WHERE ends_at <= ? GROUP BY space, name ORDER BY min(ends_at)""";
+             WHERE ends_at <= (SELECT directory.guarded(?)) GROUP BY space, name ORDER BY min(ends_at)""";
     private static final String DUE = """
-            SELECT upload FROM directory.multipart_upload WHERE ends_at <= ? AND space = ?
+            SELECT upload FROM directory.multipart_upload WHERE ends_at <= (SELECT directory.guarded(?)) AND space = ?
              ORDER BY ends_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
 
     /** Only the credential that began the upload of a sync app can continue it. */
     private static final String END_ORPHANS = """
-            UPDATE directory.multipart_upload AS upload SET ends_at = ?
-             WHERE bucket = '' AND ends_at > ? AND credential IS NOT NULL
+            UPDATE directory.multipart_upload AS upload SET ends_at = directory.guarded(?)
+             WHERE bucket = '' AND ends_at > (SELECT directory.guarded(?)) AND credential IS NOT NULL
                AND NOT EXISTS (SELECT FROM directory.credential AS owner
                                 WHERE id = upload.credential
-                                  AND (owner.ends_at IS NULL OR owner.ends_at > now()))""";
+                                  AND (owner.ends_at IS NULL OR owner.ends_at > directory.guarded(now())))""";
 
     private final Database database;
     private final CleanupTurns turns;

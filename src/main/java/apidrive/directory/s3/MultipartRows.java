@@ -47,8 +47,9 @@ public final class MultipartRows {
              WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid)""";
     private static final String RENEW =
             "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
-    private static final String EXPIRE =
-            "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ? AND ends_at > ?";
+    private static final String EXPIRE = """
+            UPDATE directory.multipart_upload SET ends_at = directory.guarded(?)
+             WHERE space = ? AND bucket = ? AND ends_at > directory.guarded(?)""";
     private static final String EXPIRE_OLD =
             EXPIRE + " AND starts_with(key, ?) AND created_at < ? AND entity_tag IS NULL";
     private static final String SET_RESULT = """

@@ -19,6 +19,7 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.PathLookup;
 import apidrive.directory.account.Audit;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -68,7 +69,7 @@ public final class VersionLocks {
                 return;
             }
             requireValid(change.connection(), retention, change.now());
-            if (bypassesGovernance && isGoverned(target.lock(), change.now())
+            if (bypassesGovernance && isGoverned(target.lock(), change)
                     && retention.filter(target.lock().retention().orElseThrow()::isExtendedBy).isEmpty()) {
                 bypass(change, key, target.description());
             }
@@ -108,7 +109,7 @@ public final class VersionLocks {
     /** Removes a retention in governance mode from a version that is about to be deleted. Not for limited keys. */
     static void removeGovernance(Change change, ObjectKey key, KeyHistory.Item item) throws SQLException {
         Target target = target(key, item);
-        if (isGoverned(target.lock(), change.now())) {
+        if (isGoverned(target.lock(), change)) {
             bypass(change, key, target.description());
             set(change.connection(), target.bucket().space(), target.file(), target.number(),
                     new ObjectLock(Optional.empty(), target.lock().legalHold()));
@@ -121,7 +122,8 @@ public final class VersionLocks {
                 space, file, number);
     }
 
-    private static boolean isGoverned(ObjectLock lock, Instant now) {
+    private static boolean isGoverned(ObjectLock lock, Change change) throws SQLException {
+        Instant now = GuardedClock.read(change.connection(), change.now());
         return lock.retention().filter(found -> found.mode() == ObjectLock.Mode.GOVERNANCE)
                 .filter(found -> found.until().isAfter(now)).isPresent();
     }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.connection.GuardedClock;
 
 /** Deletes shares 30 days after they have ended or were used up. Until then, their owners see and can reopen them. */
 public final class EndedSharesJob implements Job {
@@ -43,10 +44,11 @@ public final class EndedSharesJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        database.update(DELETE_OLD_NEWS, now.minus(KEPT));
+        Instant before = database.autocommit(connection -> GuardedClock.read(connection, now)).minus(KEPT);
+        database.update(DELETE_OLD_NEWS, before);
         int rows = database.inTransaction(connection -> Sql.run(connection, MARK_USED_UP, now, BATCH)
-                + Sql.run(connection, DELETE_ENDED, now.minus(KEPT), BATCH)
-                + Sql.run(connection, DELETE_USED_UP, now.minus(KEPT), BATCH));
+                + Sql.run(connection, DELETE_ENDED, before, BATCH)
+                + Sql.run(connection, DELETE_USED_UP, before, BATCH));
         return rows >= BATCH ? Duration.ZERO : INTERVAL;
     }
 }

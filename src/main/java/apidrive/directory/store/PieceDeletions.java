@@ -42,7 +42,8 @@ public final class PieceDeletions {
     private static final String STORES_WITH_DUE = """
             SELECT store FROM directory.store
              WHERE failing_since IS NULL
-               AND (SELECT min(due_at) FROM directory.piece_deletion WHERE piece_deletion.store = store.store) <= ?""";
+               AND (SELECT min(due_at) FROM directory.piece_deletion WHERE piece_deletion.store = store.store)
+                   <= (SELECT directory.guarded(?))""";
     private static final String COUNT = """
             SELECT count(*) FROM directory.piece_deletion
              WHERE store = ANY (ARRAY(SELECT store FROM directory.store WHERE store = ? OR space = ?::integer))""";
@@ -52,7 +53,8 @@ public final class PieceDeletions {
             "UPDATE directory.piece_deletion SET due_at = ? WHERE store = ? AND due_at > ? AND NOT is_started";
     private static final String START = """
             UPDATE directory.piece_deletion SET is_started = true, due_at = ?
-             WHERE (store, key) IN (SELECT store, key FROM directory.piece_deletion WHERE store = ? AND due_at <= ?
+             WHERE (store, key) IN (SELECT store, key FROM directory.piece_deletion
+                                     WHERE store = ? AND due_at <= (SELECT directory.guarded(?))
                                      ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
                AND %s
             RETURNING key""".formatted(DeletionPause.IS_OVER);
@@ -65,7 +67,8 @@ public final class PieceDeletions {
     private static final String FINISH = "DELETE FROM directory.piece_deletion WHERE store = ? AND key = ?";
     /** While a removed store has pieces of an object, an earlier set may be its only copy outside that store. */
     private static final String NEXT_RETIRED = """
-            SELECT %s FROM directory.piece_set AS retired WHERE state = 'retired' AND due_at <= ?
+            SELECT %s FROM directory.piece_set AS retired WHERE state = 'retired'
+               AND due_at <= (SELECT directory.guarded(?))
                AND NOT EXISTS (SELECT FROM directory.piece_set AS later
                                 WHERE (later.space, later.pin) = (retired.space, retired.pin)
                                   AND later.state = 'active' AND %s)
@@ -79,7 +82,7 @@ public final class PieceDeletions {
                         WHERE space = ? AND piece_set = ? ORDER BY stripe, number LIMIT ?)
                 RETURNING store, key)
             INSERT INTO directory.piece_deletion (store, key, due_at)
-            SELECT store, key, ? FROM deleted WHERE store IS NOT NULL
+            SELECT store, key, (SELECT directory.guarded(?)) FROM deleted WHERE store IS NOT NULL
                 ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
     private static final String DELETE_SET = """
             DELETE FROM directory.piece_set AS retired WHERE space = ? AND piece_set = ?

@@ -54,7 +54,7 @@ public final class RouteTable {
         /api/admin/{files/*,sos/*,store-problems}   jax-rs    admin    admin    none     no-store directory
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
-        /api/admin/policy                           jax-rs    admin    admin    none     no-store directory
+        /api/admin/{policy,clock/confirm}           jax-rs    admin    admin    none     no-store directory
         /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin    none     no-store directory
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin    none     no-store directory
         /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory

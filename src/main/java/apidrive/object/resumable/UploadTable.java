@@ -78,7 +78,7 @@ final class UploadTable {
     private static final String DELETE_OWN = DELETE.formatted("WHERE id = ? AND writer = ?");
     private static final String DELETE_EXPIRED = DELETE.formatted("""
             WHERE id = ANY (ARRAY(
-                SELECT id FROM directory.upload WHERE expires_at <= ?
+                SELECT id FROM directory.upload WHERE expires_at <= (SELECT directory.guarded(?))
                 ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED))""");
 
     /**

@@ -108,6 +108,7 @@ class AdminAnswersTest {
         done(done, admin.post("network/sync"));
         done(done, admin.post("network/scrub"));
         done(done, admin.post("network/release"));
+        done(done, admin.post("clock/confirm"));
         done(done, admin.json("PUT", "limits", client.with("Chunks", 5)));
         done(done, admin.json("PUT", "limits", client.with("Chunks", null)));
         done(done, admin.get("clients"));

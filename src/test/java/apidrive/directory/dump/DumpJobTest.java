@@ -113,6 +113,19 @@ class DumpJobTest {
     }
 
     @Test
+    void dumps_with_a_wrong_date_do_not_end_an_earlier_epoch() {
+        SignedDump earlierEpoch = dump(KEY, 1, 1, NOON);
+        local.announce(earlierEpoch);
+        IntStream.concat(IntStream.rangeClosed(1, 14), IntStream.of(50))
+                .forEach(day -> local.announce(dump(KEY, 2, day, NOON.plus(Duration.ofDays(day)))));
+        assertThat(dumps()).contains(earlierEpoch);
+
+        local.announce(dump(KEY, 2, 52, NOON.plus(Duration.ofDays(52))));
+
+        assertThat(dumps()).doesNotContain(earlierEpoch);
+    }
+
+    @Test
     void large_dumps_share_a_limited_room_and_displace_none_of_earlier_days() {
         List<SignedDump> small = IntStream.rangeClosed(2, 6)
                 .mapToObj(day -> dump(KEY, 1, 10 - day, NOON.minus(Duration.ofDays(day)))).toList();

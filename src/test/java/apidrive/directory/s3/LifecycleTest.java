@@ -21,6 +21,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.KeyDeletions.Deletion;
@@ -193,15 +194,19 @@ class LifecycleTest {
     }
 
     @Test
-    void a_clock_that_jumps_ahead_costs_a_day_and_stops_no_later_scan() {
+    void a_clock_that_jumps_ahead_costs_a_day_each_hour_and_stops_no_later_scan() {
         put("day", "week");
         set(rule(prefix("day"), on("2026-01-02")), afterDays("week", 7));
         passDays(0);
+        GuardedClock clock = new GuardedClock(runner, () -> now);
+        clock.advance(Duration.ZERO);
 
         now = NOON.plus(365, DAYS);
+        clock.advance(Duration.ofHours(1));
         run();
         assertThat(versions()).containsExactly("week");
         now = NOON;
+        clock.confirm();
         passDays(8);
 
         assertThat(versions()).isEmpty();

@@ -18,6 +18,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.ObjectLock;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.history.HistoryJob;
 import apidrive.directory.move.CrossSpaceMove;
@@ -261,6 +262,28 @@ class LockedVersionsTest extends RowsOnly {
         assertLocked(() -> trash.add(path("ada/vault/locked"), ada, NONE));
         put(ada, "ada/vault/later", 12);
         assertLocked(() -> trash.add(path("ada/vault/later"), ada, NONE));
+    }
+
+    @Test
+    void a_lock_ends_by_the_guarded_clock() {
+        put(ada, "ada/vault/file", 10);
+        put(ada, "ada/vault/governed", 11);
+        database.execute("""
+                UPDATE directory.version SET retain_until = now() - interval '1 second',
+                       lock_mode = CASE size WHEN 10 THEN 'COMPLIANCE' ELSE 'GOVERNANCE' END
+                  FROM directory.content WHERE content.content = version.content""");
+        GuardedClock clock = new GuardedClock(runner, directory::now);
+        passed = Duration.ofDays(-40);
+        clock.advance(Duration.ZERO);
+        passed = Duration.ZERO;
+
+        assertLocked(() -> delete("file", Optional.of(latestId("file"))));
+        assertLocked(() -> locks.setRetention(key("file"), latestId("file"), ada, Optional.empty(), true));
+        delete("governed", Optional.of(latestId("governed")));
+        clock.advance(Duration.ofHours(40));
+        delete("file", Optional.of(latestId("file")));
+
+        assertThat(items(ada)).hasSize(2);
     }
 
     private void setDefaultRetention() {

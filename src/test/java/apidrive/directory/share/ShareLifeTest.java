@@ -41,7 +41,7 @@ class ShareLifeTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
+        node = TestNode.startWithMovableClock(Map.of());
         admin = administrator(node);
         stranger = TestClient.of(node);
         ada = invite(admin, "ada");
