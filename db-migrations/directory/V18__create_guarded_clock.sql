@@ -103,3 +103,9 @@ BEGIN
     END IF;
 END
 $$;
+
+-- Lets every node see that a dump is late.
+ALTER TABLE directory.dump_status ADD COLUMN next_dump_at timestamptz;
+
+COMMENT ON COLUMN directory.dump_status.next_dump_at IS
+    'By when the job should have finished the next dump, or found that none is needed; null: it has done neither yet';

@@ -9,10 +9,12 @@ import java.util.function.Function;
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.release.RememberedReleases;
 import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.connection.JobLock;
+import apidrive.directory.dump.DumpCheck;
 import apidrive.directory.dump.DumpJob;
 import apidrive.directory.dump.DumpSender;
 import apidrive.directory.dump.DumpWriter;
@@ -47,6 +49,9 @@ final class DumpModule {
                         new ObjectRewriter(storage.replication().chunks(), storage.objects().reader()),
                         () -> PinId.create(context.directory().connection().identity().id())),
                 context.config().directory().restoreWindow());
+        if (dumps.isPresent()) {
+            context.health().poll(Topic.DUMP, new DumpCheck(context.directoryDatabase(), network.view()::size)::check);
+        }
         routes.add(releases);
         if (isClosed) {
             routes.addAll(PeerDumps.routes(local, network.view(), context.directory().known()));

@@ -10,7 +10,6 @@ import apidrive.common.sql.Instants;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.DirectoryCopies;
 import apidrive.directory.dump.DumpStatus;
-import apidrive.directory.dump.RevivedPins;
 
 /**
  * Reads how safe the directory is, for the admin page and the metrics. This is a job because both must answer at once,
@@ -20,18 +19,9 @@ public final class DirectoryStatusJob implements Job {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
     private static final int PAUSE_FACTOR = 20;  // the job runs at most 5 % of the time
-    private static final String READ = """
-            SELECT now(), EXISTS (SELECT FROM directory.content) OR EXISTS (SELECT FROM directory.object_pin)""";
 
-    /**
-     * The directory at one moment.
-     *
-     * @param at        that moment, by the clock of the directory's database
-     * @param unchecked the contents that a restore brought back, and that are not yet known to have all copies
-     * @param lost      the contents that a restore brought back, and whose bytes are on no server that answers
-     */
-    public record Status(Instant at, long epoch, DirectoryCopies copies, DumpStatus dump, boolean hasFiles,
-            long unchecked, long lost) {
+    /** The directory at the moment {@code at}, by the clock of its database. */
+    public record Status(Instant at, long epoch, DirectoryCopies copies, DumpStatus dump) {
         /** The age of the oldest change that is in no dump; zero if there is none. */
         public Duration undumpedFor() {
             return dump.changedAt().filter(at::isAfter).map(changed -> Duration.between(changed, at))
@@ -85,8 +75,7 @@ public final class DirectoryStatusJob implements Job {
         Database database = directory.database();
         long epoch = directory.identity().epoch();
         DumpStatus dump = DumpStatus.read(database);
-        RevivedPins.Counts revived = new RevivedPins(database).count();
-        return database.first(READ, row -> new Status(Instants.instant(row, 1), epoch, copies, dump,
-                row.getBoolean(2), revived.unchecked(), revived.lost())).orElseThrow();
+        return database.first("SELECT now()", row -> new Status(Instants.instant(row, 1), epoch, copies, dump))
+                .orElseThrow();
     }
 }

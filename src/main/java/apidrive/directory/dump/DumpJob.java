@@ -4,22 +4,22 @@ import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.job.Job;
 import apidrive.common.problem.ProblemException;
+import com.google.common.collect.Comparators;
 
 /**
  * Dumps the directory whenever it has changed, as often as the cost allows, and has the dump sent to other nodes. The
- * first step dumps at once, and so does a step that an administrator requests. Thread-safe.
+ * first step dumps at once, and so does a step that an administrator requests. Only the work of a successful dump
+ * counts as cost, so slow peers and failures do not make dumps rarer. Thread-safe.
  */
 public final class DumpJob implements Job {
     /** The time between two steps, and so the shortest time between two dumps. */
     static final Duration POLL = Duration.ofSeconds(10);
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
-    private static final int PAUSE_FACTOR = 19;  // dumps take at most a twentieth of the time
+    private static final int INTERVAL_FACTOR = 20;  // reading the directory takes a twentieth of the time
 
     private final DumpWriter writer;
     private final DumpSender sender;
@@ -27,7 +27,8 @@ public final class DumpJob implements Job {
     private Optional<ProblemException> lackOfRoom = Optional.empty();  // if that has stopped the last dump
     private String writeCounter = "";  // as it was just before the last check
     private Instant checkedAt = Instant.MIN;
-    private Instant pausedUntil = Instant.MIN;
+    private Duration interval = POLL;  // from the start of one attempt to that of the next
+    private Duration longestReading = Duration.ZERO;
     private Instant nextStep = Instant.MIN;
 
     public DumpJob(DumpWriter writer, DumpSender sender) {
@@ -47,7 +48,7 @@ public final class DumpJob implements Job {
 
     @Override
     public synchronized Duration step(Instant now) {
-        boolean isRequested = now.isBefore(nextStep);
+        boolean isRequested = now.isBefore(nextStep) || now.isBefore(checkedAt);  // or the clock was set back
         nextStep = Instant.MIN;  // a retry after a failure is no request
         String counter = writer.writeCounter();
         boolean hasWrites = !counter.equals(writeCounter);
@@ -55,22 +56,21 @@ public final class DumpJob implements Job {
             writer.markChanged();
         }
         // The hourly check covers a server whose statistics are switched off.
-        if (isRequested || hasWrites && !now.isBefore(pausedUntil) || !now.isBefore(checkedAt.plus(MAX_PAUSE))) {
+        if (isRequested || hasWrites && !now.isBefore(checkedAt.plus(interval))
+                || !now.isBefore(checkedAt.plus(MAX_PAUSE))) {
             checkedAt = now;
-            long startNanos = System.nanoTime();
             lackOfRoom = Optional.empty();
             try {
                 dumpNow();
             } catch (ProblemException e) {
                 lackOfRoom = Optional.of(e).filter(NO_FREE_SLOT::matches);
                 throw e;
-            } finally {
-                Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-                pausedUntil = now.plus(took)
-                        .plus(Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE)));
             }
             writeCounter = counter;
         } else {
+            if (!hasWrites && !now.isBefore(checkedAt.plus(interval))) {
+                writer.recordNextDump(POLL.plus(longestReading));
+            }
             last.ifPresent(this::send);
             if (hasWrites && lackOfRoom.isPresent()) {
                 throw lackOfRoom.get();  // the admin page shows only the failure of the last step
@@ -83,6 +83,9 @@ public final class DumpJob implements Job {
     /** Dumps the directory unless the last dump has all changes, and waits for the copies. Returns their number. */
     public synchronized int dumpNow() {
         last = Optional.of(writer.dumpIfChanged(sender::store));
+        interval = Comparators.min(writer.readingTime().multipliedBy(INTERVAL_FACTOR), MAX_PAUSE);
+        longestReading = Comparators.max(longestReading, writer.readingTime());
+        writer.recordNextDump(interval.plus(longestReading));
         return send(last.get());
     }
 

@@ -9,6 +9,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
@@ -21,7 +22,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.wire.Digest;
 import apidrive.directory.secret.MasterKey;
 
-/** Dumps the directory into this node's database, and records that in the directory. */
+/** Dumps the directory into this node's database, and records that in the directory. For one thread. */
 public final class DumpWriter {
     private static final String MARK_CHANGED = """
             INSERT INTO directory.dump_status AS old (changed_at) VALUES (now())
@@ -37,6 +38,8 @@ public final class DumpWriter {
              WHERE number = ?""";
     private static final String SET_COPIES =
             "UPDATE directory.dump_status SET copies = ? WHERE dumped_at = ? AND copies <> ?";
+    private static final String SET_NEXT =
+            "UPDATE directory.dump_status SET next_dump_at = now() + ? * interval '1 ms'";
 
     /** The number for a new dump, and the fingerprint and time of the last one. */
     private record Begun(long epoch, long number, String encryptedKey, String fingerprint,
@@ -54,6 +57,8 @@ public final class DumpWriter {
     private final Database directory;
     private final MasterKey masterKey;
     private final LocalDumps local;
+
+    private Duration readingTime = Duration.ZERO;
 
     public DumpWriter(Database directory, MasterKey masterKey, LocalDumps local) {
         this.directory = directory;
@@ -108,12 +113,25 @@ public final class DumpWriter {
         directory.update(SET_COPIES, copies, dump.at(), copies);
     }
 
+    /** Records how soon the next change should be in a dump. */
+    void recordNextDump(Duration within) {
+        directory.update(SET_NEXT, within.toMillis());
+    }
+
+    /** How long the last reading of the directory took. It includes no wait for a standby or a peer. */
+    Duration readingTime() {
+        return readingTime;
+    }
+
     private Optional<Written> write(Connection connection, Path file, Optional<String> lastFingerprint)
             throws SQLException {
         Dump.beginSnapshot(connection);
+        long startNanos = System.nanoTime();
         String fingerprint = Changes.fingerprint(connection);
-        return lastFingerprint.equals(Optional.of(fingerprint)) ? Optional.empty()
+        Optional<Written> written = lastFingerprint.equals(Optional.of(fingerprint)) ? Optional.empty()
                 : Optional.of(new Written(new Dump(file, masterKey).write(connection), fingerprint));
+        readingTime = Duration.ofNanos(System.nanoTime() - startNanos);
+        return written;
     }
 
     private SignedDump sign(Path file, Dump.Summary summary, Begun begun) throws IOException {

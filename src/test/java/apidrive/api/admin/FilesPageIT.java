@@ -206,7 +206,8 @@ class FilesPageIT {
         browser.awaitText("The last dump was made");
         node.directory().execute("""
                 UPDATE directory.dump_status
-                   SET dumped_at = now() - interval '50 hours', changed_at = now() - interval '49 hours';
+                   SET dumped_at = now() - interval '50 hours', changed_at = now() - interval '49 hours',
+                       next_dump_at = now() - interval '49 hours';
                 CREATE FUNCTION directory.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
                 CREATE TRIGGER fail BEFORE UPDATE ON directory.dump_status EXECUTE FUNCTION directory.fail()""");
         try {

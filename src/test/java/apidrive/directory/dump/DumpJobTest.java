@@ -37,8 +37,8 @@ class DumpJobTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database directory = new Database(database.runner());
     private final LocalDumps local = new LocalDumps(directory);
-    private final DumpJob job = new DumpJob(new DumpWriter(directory, MASTER, local),
-            new DumpSender(local, alone(), null, directory));
+    private final DumpWriter writer = new DumpWriter(directory, MASTER, local);
+    private final DumpJob job = new DumpJob(writer, new DumpSender(local, alone(), null, directory));
 
     @BeforeEach
     void createDirectory() {
@@ -81,6 +81,35 @@ class DumpJobTest {
 
         job.step(NOON.plus(Duration.ofHours(1)));
         assertThat(local.list().dumps()).containsValue(true);
+    }
+
+    @Test
+    void neither_a_failure_nor_waiting_lengthens_the_pause() {
+        String store = "CREATE OR REPLACE FUNCTION apidrive.slow() RETURNS trigger LANGUAGE plpgsql "
+                + "AS 'BEGIN PERFORM pg_sleep(0.6); %s; END'";
+        database.execute(store.formatted("RAISE disk_full"));
+        database.execute("CREATE TRIGGER slow AFTER INSERT ON apidrive.directory_dump_part "
+                + "EXECUTE FUNCTION apidrive.slow()");
+        assertThatThrownBy(() -> job.step(NOON)).matches(NO_FREE_SLOT::matches);
+        database.execute(store.formatted("RETURN NULL"));
+
+        long startNanos = System.nanoTime();
+        job.step(NOON.plus(DumpJob.POLL));
+
+        assertThat(writer.readingTime()).isLessThan(Duration.ofNanos(System.nanoTime() - startNanos).minusMillis(600));
+        assertThat(local.list().dumps()).containsValue(true);
+    }
+
+    @Test
+    void an_idle_directory_is_not_late_while_the_job_runs() {
+        DumpCheck check = new DumpCheck(directory, () -> 1);
+        job.step(NOON);
+        database.execute("UPDATE directory.dump_status SET next_dump_at = now() - interval '1 hour'");
+        assertThat(check.check().isOk()).isFalse();
+
+        job.step(NOON.plus(Duration.ofMinutes(59)));
+
+        assertThat(check.check().isOk()).isTrue();
     }
 
     @Test
