@@ -7,7 +7,8 @@ const PLACES = { servers: 'On the servers', members: 'On computers', clouds: 'In
   external: 'On computers and in cloud storage' };
 const UNNAMED = { password: 'Password', provider: 'Single sign-on or cloud account', none: 'No credential' };
 const CREDENTIALS = { token: 'Token', 'app-password': 'App password', 'access-key': 'Access key', grant: 'App',
-  device: 'Device', 'password-link': 'Password link', link: 'Link to the admin page', writer: 'Writer token' };
+  device: 'Device', 'password-link': 'Password link', link: 'Link to the admin page', writer: 'Writer token',
+  'backup-token': 'Backup token' };
 
 /** Names a credential, for example "App password “laptop”". */
 export const credentialTitle = (kind, name) => UNNAMED[kind] ?? `${CREDENTIALS[kind] ?? 'Credential'} “${name}”`;

@@ -25,7 +25,7 @@ export const tokens = {
       { class: 'small quiet', type: 'button', 'aria-label': `${label} ${row.Name}`, click: () => act(row) }, label);
     const list = card('Tokens and sign-in links', table('Tokens and links', [
       { title: 'Name', cell: (row) => row.Name },
-      { title: 'Kind', cell: (row) => el('span', { class: 'pill' }, row.Kind) },
+      { title: 'Kind', cell: (row) => el('span', { class: 'pill' }, row.Kind.replace('-token', '')) },
       { title: 'Created', kind: 'nowrap', cell: (row) => at(row.CreatedAt) },
       { title: 'Last used', kind: 'nowrap', cell: (row) => ago(row.UsedAt) },
       { title: 'Ends', kind: 'nowrap', cell: (row) => (row.ExpiresAt ? ago(row.ExpiresAt) : 'when revoked') },
@@ -40,18 +40,19 @@ export const tokens = {
 function create(reload) {
   const dialog = openDialog('Create a token or link');
   const role = (value, label, hint) =>
-    option(label, { type: 'radio', name: 'role', value, checked: value === 'admin' }, hint);
+    option(label, { type: 'radio', name: 'role', value, checked: value === 'token' }, hint);
   dialog.show(form([
     field('Name', { name: 'name', required: true, maxlength: 64, autocomplete: 'off' }),
     el('fieldset', {}, el('legend', {}, 'Role'),
-      role('admin', 'Admin token', 'Lets a program do all that this page does, until you revoke it.'),
+      role('token', 'Admin token', 'Lets a program do all that this page does, until you revoke it.'),
+      role('backup-token', 'Backup token', 'Lets a script run apidrive backup, and nothing else.'),
       role('writer', 'Writer token',
         'Lets a program store and read where the public may not. It does not open this page.'),
       role('link', 'Sign-in link', 'Lets a person open this page once, within 24 hours.')),
   ], [button('Cancel', dialog.close), submit('Create')], async (values) => {
     const isLink = values.role === 'link';
     const answer = await api.post(isLink ? 'links' : 'tokens',
-      { Name: values.name.trim(), Kind: values.role === 'writer' ? 'writer' : undefined });
+      { Name: values.name.trim(), Kind: isLink ? undefined : values.role });
     dialog.show(el('p', {}, 'Copy it now: it is not shown again.'),
       isLink ? copyField('Link', answer.Url, 'primary') : copyField('Token', answer.Token, 'primary'),
       doneButton(dialog));

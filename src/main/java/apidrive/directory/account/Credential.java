@@ -34,11 +34,13 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
         /** Works once: sets the password of its account, or opens the admin page if it has no account. */
         LINK,
         /** The access that an account gave an application; see {@link Grants}. */
-        GRANT;
+        GRANT,
+        /** A token of the drive that only the routes of the command {@code backup} accept. */
+        BACKUP_TOKEN;
 
         /** Whether people can create this kind, and send it with their requests. */
         public boolean isToken() {
-            return this != LINK && this != GRANT;
+            return this == TOKEN || this == APP_PASSWORD || this == ACCESS_KEY;
         }
 
         /** The name in the API and the database, such as {@code app-password}. */
@@ -66,6 +68,11 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
         /** A token of the node, which works until it is revoked. */
         public static Draft nodeToken(String name, boolean administers) {
             return new Draft(Optional.empty(), Kind.TOKEN, name, administers, Optional.empty());
+        }
+
+        /** A backup token. It is created and ends like an administrator's token, but has none of its rights. */
+        public static Draft backupToken(String name) {
+            return new Draft(Optional.empty(), Kind.BACKUP_TOKEN, name, true, Optional.empty());
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
@@ -44,8 +45,8 @@ public final class Credentials {
                                               access, folder_space, folder_path, folder_entry)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint) ON CONFLICT (id) DO NOTHING""";
     private static final String SELECT = """
-            SELECT id, kind, credential.name, account.name AS holder, account,
-                   administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
+            SELECT id, kind, credential.name, account.name AS holder, account, credential.created_at,
+                   administers AND is_administrator IS NOT FALSE AND kind <> 'backup-token' AS acts_as_administrator,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
                    (SELECT COALESCE(maker.name, 'a former administrator')
                       FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
@@ -55,8 +56,8 @@ public final class Credentials {
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND %s
             """.formatted(LastUse.COLUMN, IS_IN_FORCE);
     static final String BY_ID = SELECT + "AND id = ?";
-    private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
-    private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
+    private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 6, id";
+    private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 6, id";
     static final String USE = LastUse.update("credential");
     private static final String LOCK = """
             SELECT name FROM directory.credential
@@ -144,9 +145,18 @@ public final class Credentials {
         return database.first(BY_ID, Credentials::credential, id);
     }
 
-    /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
+    /** Authenticates a request, and records the use. Empty for links, grants and backup tokens. */
     public Optional<Identity> authenticate(String text) {
-        return find(text, row -> LastUse.of(credential(row), row)).filter(use -> use.found().kind().isToken())
+        return authenticate(text, Credential.Kind::isToken);
+    }
+
+    /** Authenticates a request with a backup token, and records the use. Empty for all other credentials. */
+    public Optional<Identity> authenticateBackup(String text) {
+        return authenticate(text, Credential.Kind.BACKUP_TOKEN::equals);
+    }
+
+    private Optional<Identity> authenticate(String text, Predicate<Credential.Kind> isAccepted) {
+        return find(text, row -> LastUse.of(credential(row), row)).filter(use -> isAccepted.test(use.found().kind()))
                 .map(use -> use.record(database, USE, use.found().id()).identity());
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 
 import apidrive.common.config.PublicAccess;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.connection.DirectoryConnection;
@@ -40,7 +41,7 @@ public final class AccessFilter extends HttpFilter {
         this.requestMetrics = requestMetrics;
     }
 
-    /** Returns the administrator who sent a request to a route for administrators. */
+    /** Returns the administrator, or the backup token, that sent a request to a route for administrators. */
     public static Caller admin(HttpServletRequest request) {
         return (Caller) request.getAttribute(ADMIN);
     }
@@ -83,9 +84,12 @@ public final class AccessFilter extends HttpFilter {
             Authenticator.admitLimited(request);
         }
         if (route.needsAdministrator(request.getMethod())) {
-            Identity identity = authenticator.requireAtOnce(request, AuthHeaders.isSafe(request));
+            Optional<Identity> backup = AuthHeaders.token(request).filter(token -> route.has(Route.Flag.BACKUP))
+                    .flatMap(this::findBackupToken);
+            Identity identity =
+                    backup.orElseGet(() -> authenticator.requireAtOnce(request, AuthHeaders.isSafe(request)));
             Caller caller = authenticator.caller(request, Optional.of(identity), Optional.empty());
-            if (!caller.isAdministrator()) {
+            if (!caller.isAdministrator() && backup.isEmpty()) {
                 throw FORBIDDEN.because("this needs the session or the token of an administrator");
             }
             if (route.has(Route.Flag.DIRECTORY)) {
@@ -99,5 +103,11 @@ public final class AccessFilter extends HttpFilter {
         } else if (route.callers() == Route.Callers.PUBLIC) {
             authenticator.requireSignInUnlessPublic(request);
         }
+    }
+
+    /** The {@link Authenticator} does not know these tokens, so no other route or protocol can accept one. */
+    private Optional<Identity> findBackupToken(String token) {
+        directory.requireUp();
+        return new Credentials(directory.database()).authenticateBackup(token);
     }
 }

@@ -48,6 +48,8 @@ public record Route(String path, Server server, Callers callers, Threads threads
         NO_PREFETCH,
         /** Admits limited credentials. Protocols, and routes that share a row with others, declare it themselves. */
         LIMITS,
+        /** Admits backup tokens as well as administrators. */
+        BACKUP,
         /** This protocol answers the requests that no other row covers. */
         FALLBACK
     }

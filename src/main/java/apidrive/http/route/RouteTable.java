@@ -58,7 +58,7 @@ public final class RouteTable {
         /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin    none     no-store directory
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin    none     no-store directory
         /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory
-        /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory
+        /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory backup
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
         /api/admin/objects/*                        jax-rs    admin    admin    none     no-store directory

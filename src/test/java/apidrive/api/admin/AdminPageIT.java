@@ -348,6 +348,20 @@ class AdminPageIT {
     }
 
     @Test
+    void creates_a_token_that_only_makes_backups() {
+        browser.show("settings/tokens");
+        browser.click("Create…");
+        browser.clickOn("dialog [value=backup-token]");
+        browser.screenshot("admin-backup-token");
+        browser.find("dialog [name=name]").sendKeys("nightly", Keys.ENTER);
+        browser.awaitText("nightly");
+        browser.click("Done");
+
+        assertThat(node.directory().texts("SELECT kind FROM directory.credential WHERE name = 'nightly'"))
+                .containsExactly("backup-token");
+    }
+
+    @Test
     void a_session_that_ended_leads_back_to_the_sign_in() {
         node.database().execute("DELETE FROM directory.session");
         browser.driver.executeScript("location.hash = '#diagnostics/jobs'");

@@ -33,6 +33,7 @@ import jakarta.ws.rs.core.Context;
 public final class TokenResource {
     private static final String TOKEN = "token";
     private static final String WRITER = "writer";
+    private static final String BACKUP = "backup-token";
 
     private final Database database;
     private final Credentials credentials;
@@ -52,13 +53,13 @@ public final class TokenResource {
     public List<Document> list() {
         return credentials.list(Optional.empty()).stream().map(token -> new Document()
                 .with("Id", token.id().toString()).with("Name", token.name())
-                .with("Kind", token.identity().isAdministrator() ? token.kind().text() : WRITER)
+                .with("Kind", isWriter(token) ? WRITER : token.kind().text())
                 .with("CreatedAt", token.createdAt()).with("UsedAt", token.usedAt().orElse(null))
                 .with("ExpiresAt", token.endsAt().orElse(null))).toList();
     }
 
     /**
-     * Creates an administrator token, or a writer token if {@code Kind} is "writer". The secret appears only in this
+     * Creates an administrator token, unless {@code Kind} is "writer" or "backup-token". The secret is only in this
      * response. In an open network, send a token of another drive as {@code Token} to make it a writer token here.
      */
     @POST
@@ -67,10 +68,11 @@ public final class TokenResource {
     public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         String kind = fields.text("Kind").orElse(TOKEN);
-        if (!kind.equals(TOKEN) && !kind.equals(WRITER)) {
-            throw MALFORMED.because("Kind must be " + TOKEN + " or " + WRITER);
-        }
-        Credential.Draft draft = Credential.Draft.nodeToken(fields.required("Name"), kind.equals(TOKEN));
+        Credential.Draft draft = switch (kind) {
+            case TOKEN, WRITER -> Credential.Draft.nodeToken(fields.required("Name"), kind.equals(TOKEN));
+            case BACKUP -> Credential.Draft.backupToken(fields.required("Name"));
+            default -> throw MALFORMED.because("Kind must be " + TOKEN + ", " + WRITER + " or " + BACKUP);
+        };
         TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(known -> kind.equals(WRITER))
                 .orElseThrow(() ->
                         MALFORMED.because("Token must be a token of another drive, and Kind must be writer")))
@@ -100,5 +102,9 @@ public final class TokenResource {
         String link = database.inTransaction(
                 connection -> AdminLink.create(connection, url, name, AccessFilter.actor(request), end));
         return new Document().with("Name", name).with("Url", link).with("ExpiresAt", end);
+    }
+
+    private static boolean isWriter(Credential token) {
+        return token.kind() == Credential.Kind.TOKEN && !token.identity().isAdministrator();
     }
 }

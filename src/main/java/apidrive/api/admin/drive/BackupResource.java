@@ -103,11 +103,12 @@ public final class BackupResource {
         return segments.read(CatalogItem.parse(line), number).encode();
     }
 
-    /** Returns the path of a file that has the bytes of a pin; an empty text if there is none. */
+    /** Returns the path of a file with the bytes of a pin; an empty text if there is none, or for a backup token. */
     @GET
     @Path("names/{pin}")
     @Produces(Format.JSON_TYPE)
-    public Document name(@PathParam("pin") String pin) {
-        return new Document().with("Name", new Contents(directory).name(Fields.id(pin)));
+    public Document name(@PathParam("pin") String pin, @Context HttpServletRequest request) {
+        boolean maySeeNames = AccessFilter.admin(request).isAdministrator();
+        return new Document().with("Name", maySeeNames ? new Contents(directory).name(Fields.id(pin)) : "");
     }
 }
