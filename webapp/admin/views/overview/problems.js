@@ -60,6 +60,8 @@ function actionsOf({ here, repair, servers = [] }, tools) {
   const free = ['Free deleted files', () => freeDeleted(tools)];
   const add = ['Add a server', addServer];
   const activate = ['Make it active', () => api.put('network/state', { State: 'active' }).then(tools.reload)];
+  const confirmDate = () => api.post('clock/confirm', { Now: new Date().toISOString() })
+    .then(() => tools.notify('The drive goes by the calendar again.'));
   return {
     directory: [['What to do', '../docs/operations.html#when-the-directory-is-away']],
     disk: [['Show files', '#files'], free],
@@ -70,6 +72,7 @@ function actionsOf({ here, repair, servers = [] }, tools) {
     copies: [repair && repair.Copies.Possible < repair.Copies.Wanted ? add : REPAIRS],
     pieces: [STORAGE_GUIDE],
     stores: [STORAGE_GUIDE],
+    clock: [['What to do', '../docs/operations.html#a-wrong-clock'], ['The date is right', confirmDate]],
     dump: [['Dump now', () => runJob({ Name: 'directory-dump' }, tools)]],
     jobs: [['Show jobs', '#diagnostics/jobs']],
     requests: [['Show requests', '#diagnostics/requests']],

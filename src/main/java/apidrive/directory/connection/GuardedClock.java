@@ -1,5 +1,6 @@
 package apidrive.directory.connection;
 
+import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.text.Phrases.span;
 
 import java.sql.Connection;
@@ -39,8 +40,8 @@ public record GuardedClock(Database directory, InstantSource calendar) implement
                                       ELSE old.set_back_by END""".formatted(TOLERANCE);
     private static final String CONFIRM = """
             UPDATE directory.guarded_clock
-               SET stops_at = now() + interval '%s', compared_at = now(), set_back_at = NULL, set_back_by = NULL"""
-            .formatted(TOLERANCE);
+               SET stops_at = now() + interval '%1$s', compared_at = now(), set_back_at = NULL, set_back_by = NULL
+             WHERE ? BETWEEN now() - interval '%1$s' AND now() + interval '%1$s'""".formatted(TOLERANCE);
     private static final String START_AT_LAST_CHANGE = """
             INSERT INTO directory.guarded_clock (stops_at, compared_at)
             SELECT LEAST(now(), GREATEST((SELECT max(at) FROM directory.change),
@@ -74,9 +75,16 @@ public record GuardedClock(Database directory, InstantSource calendar) implement
         directory.update(ADVANCE, calendar.instant(), elapsed.toMillis() * SPEED);
     }
 
-    /** Catches up at once, and ends the report of a jump, because an administrator says that the date is right. */
-    public void confirm() {
-        directory.update(CONFIRM);
+    /**
+     * Catches up at once, and ends the report of a jump. Throws MALFORMED unless the time that an administrator has
+     * {@code stated} agrees with the directory's clock.
+     */
+    public void confirm(Instant stated) {
+        advance(Duration.ZERO);  // a new drive has no row yet
+        if (directory.update(CONFIRM, stated) == 0) {
+            throw MALFORMED.because("the clock of the directory differs from yours by more than an hour; "
+                    + "correct it first");
+        }
     }
 
     /** Warns while clocks disagree or this clock catches up, and for a day after a jump back. */
@@ -96,8 +104,8 @@ public record GuardedClock(Database directory, InstantSource calendar) implement
         if (!lag.isZero()) {
             return Check.warning("The clock has jumped ahead, or the drive was off", CHECK_CLOCKS
                     + "Deleting for good is " + span(lag) + " behind the calendar, and catches up by itself in "
-                    + span(lag.dividedBy(SPEED - 1)) + ". If the date is right and you cannot wait, send "
-                    + "POST /api/admin/clock/confirm.");
+                    + span(lag.dividedBy(SPEED - 1)) + ". If the date is right and you cannot wait, say so on "
+                    + "the admin page.");
         }
         if (!setBack.isZero()) {
             return Check.warning("The clock was set back by " + span(setBack), CHECK_CLOCKS

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ class AdminAnswersTest {
         done(done, admin.post("network/sync"));
         done(done, admin.post("network/scrub"));
         done(done, admin.post("network/release"));
-        done(done, admin.post("clock/confirm"));
+        done(done, admin.json("POST", "clock/confirm", "Now", Instant.now().toString()));
         done(done, admin.json("PUT", "limits", client.with("Chunks", 5)));
         done(done, admin.json("PUT", "limits", client.with("Chunks", null)));
         done(done, admin.get("clients"));

@@ -126,6 +126,21 @@ class OverviewPageIT {
     }
 
     @Test
+    void reports_a_jump_of_the_clock_until_the_date_is_confirmed() {
+        node.directory().execute("""
+                INSERT INTO directory.guarded_clock (stops_at, compared_at) VALUES (now() - interval '40 days', now())
+                    ON CONFLICT (only_one) DO UPDATE SET stops_at = excluded.stops_at""");
+
+        browser.show("overview");
+        browser.awaitText("The clock has jumped");
+        browser.screenshot("admin-clock");
+        admin.json("POST", "clock/confirm", "Now", "2020-01-01T00:00:00Z").is(400);
+        browser.click("The date is right");
+
+        browser.awaitText(HEALTHY);
+    }
+
+    @Test
     void counts_an_upload_without_a_path_as_a_file() {
         assertThat(mara.write("/api/drive/object", "an upload")).isBetween(200, 201);
         try {

@@ -68,7 +68,7 @@ class GuardedClockTest extends RowsOnly {
         runJobs();
         assertThat(rowCounts()).isEqualTo(before);
 
-        clock.confirm();
+        clock.confirm(Instant.now());
         runJobs();
         assertThat(rowCounts()).zipSatisfy(before, (now, then) -> assertThat(now).isLessThan(then));
     }

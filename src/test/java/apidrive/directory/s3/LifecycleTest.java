@@ -206,7 +206,7 @@ class LifecycleTest {
         run();
         assertThat(versions()).containsExactly("week");
         now = NOON;
-        clock.confirm();
+        clock.confirm(Instant.now());
         passDays(8);
 
         assertThat(versions()).isEmpty();

@@ -1,9 +1,13 @@
 package apidrive.api.admin.drive;
 
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.GuardedClock;
+import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -19,11 +23,12 @@ public final class ClockResource {
         this.audit = audit;
     }
 
-    /** States that the date is right. The jobs then delete all that has expired by it. */
+    /** States the time {@code Now}. If the directory agrees, the jobs delete all that has expired by then. */
     @POST
     @Path("confirm")
-    public void confirm(@Context HttpServletRequest request) {
-        clock.confirm();
+    @Consumes(Format.JSON_TYPE)
+    public void confirm(Document body, @Context HttpServletRequest request) {
+        clock.confirm(Fields.time("Now", new Fields(body).only("Now").required("Now")));
         audit.add(AccessFilter.actor(request), "confirm-clock", "network", Audit.DONE);
     }
 }
