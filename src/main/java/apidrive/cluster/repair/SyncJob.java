@@ -123,17 +123,17 @@ public final class SyncJob implements Job {
     public Check check() {
         Map<NodeId, Comparison> compared = comparisons();
         Collection<NodeId> reachable = network.reachable();
+        if (!reachable.isEmpty() && !(hasEndedSecondRound() && compared.keySet().containsAll(reachable))) {
+            return Check.unknown("The servers are comparing their chunks",
+                    "They do that when a server starts, joins or leaves. Keep all servers running meanwhile.");
+        }
         for (NodeId peer : reachable) {
-            Optional<String> error = Optional.ofNullable(compared.get(peer)).flatMap(Comparison::error);
+            Optional<String> error = compared.get(peer).error();
             if (error.isPresent()) {
                 return Check.unknown("Server " + network.name(network.self()) + " cannot compare its chunks with "
                         + network.name(peer), "Copies may be missing, so keep all servers running. Look at the logs "
                         + "of both. The last try said: " + error.get());
             }
-        }
-        if (!reachable.isEmpty() && !(hasEndedSecondRound() && compared.keySet().containsAll(reachable))) {
-            return Check.unknown("The servers are comparing their chunks",
-                    "They do that when a server starts, joins or leaves. Keep all servers running meanwhile.");
         }
         return lastStep.get();
     }
@@ -145,8 +145,8 @@ public final class SyncJob implements Job {
 
     @Override
     public synchronized Optional<Progress> progress() {
-        return remainingPeers.isEmpty() ? Optional.empty()
-                : Optional.of(new Progress(Math.max(0, peersInRound - remainingPeers.size()), peersInRound, "servers"));
+        int done = Math.max(0, peersInRound - remainingPeers.size());
+        return remainingPeers.isEmpty() ? Optional.empty() : Optional.of(new Progress(done, peersInRound, "servers"));
     }
 
     @Override

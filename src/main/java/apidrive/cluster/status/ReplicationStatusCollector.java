@@ -75,12 +75,7 @@ public final class ReplicationStatusCollector {
             }
             share = Math.max(last.lacking(), isUnknown ? UNKNOWN_SHARE : 0);
             counted = compared;
-            if (lacking(now).chunks() > 0) {
-                lastMissingAt = Optional.of(now);
-            } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.SECOND_ROUND_DELAY))) {
-                lastMissingAt = Optional.empty();
-                sync.requestRound();  // the comparisons must also show that all copies exist again
-            }
+            compareAfterRepair(now);
             return last;
         }
     }
@@ -135,6 +130,15 @@ public final class ReplicationStatusCollector {
         }
         return isRecounted && missing.isCounted() ? count : Check.unknown("The servers are counting their copies",
                 "They do that when a server starts, joins or leaves. Keep all servers running meanwhile.");
+    }
+
+    private void compareAfterRepair(Instant now) {
+        if (lacking(now).chunks() > 0) {
+            lastMissingAt = Optional.of(now);
+        } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.SECOND_ROUND_DELAY))) {
+            lastMissingAt = Optional.empty();
+            sync.requestRound();  // the comparisons must also show that all copies exist again
+        }
     }
 
     private Check warning(long chunks) {

@@ -38,7 +38,8 @@ public record Health(List<Finding> findings) {
 
     /** Returns the servers that have the same result for the topic of this finding. */
     public List<String> serversWith(Finding finding) {
-        return findings.stream().filter(other -> other.topic() == finding.topic() && other.result() == finding.result())
+        return findings.stream()
+                .filter(other -> other.topic() == finding.topic() && other.result() == finding.result())
                 .map(Finding::server).toList();
     }
 

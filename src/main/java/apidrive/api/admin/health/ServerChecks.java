@@ -16,7 +16,7 @@ import apidrive.common.text.Phrases;
 public record ServerChecks(String server) {
     private static final double NEARLY_FULL = 0.9;
     private static final int RECENT_SAMPLES = 60;  // five minutes
-    private static final int FAILED_SAMPLES = 6;  // a busy server refuses requests now and then, and clients retry them
+    private static final int FAILED_SAMPLES = 6;  // a busy server refuses requests now and then, and clients retry
 
     /** The free space of an external PostgreSQL cannot be measured; only a refused write shows that it is full. */
     public Check disk(Disk.State state) {
