@@ -50,8 +50,8 @@ export const checksCard = (checks) => el('details', { class: 'card checks', 'dat
   el('summary', {}, 'What was checked'),
   table('Checks', [
     { title: 'Result', cell: ({ Result }) => el('span', { class: PILLS[Result] }, Result) },
-    { title: 'Found', kind: 'reason', cell: ({ Reason }) => Reason },
-    { title: 'Age', kind: 'number', cell: ({ AgeSeconds }) => span(AgeSeconds) },
+    { title: 'Found', kind: 'reason', cell: ({ Reason, AgeSeconds }) => el('div', {}, Reason,
+      el('span', { class: 'soft' }, AgeSeconds === 0 ? ' · now' : ` · ${span(AgeSeconds)} ago`)) },
   ], checks, '', ({ Name }) => Name));
 
 /** The buttons that settle each check. */
