@@ -55,8 +55,8 @@ import com.tngtech.archunit.lang.ArchRule;
 /** Which code may use which. */
 @AnalyzeClasses(packages = "apidrive", importOptions = ImportOption.DoNotIncludeTests.class)
 class PackagesTest {
-    private static final List<String> TOP_DOWN = List.of("app", "client", "legacy", "api", "http", "drive", "piece",
-            "directory", "object", "cluster", "chunk", "parser", "common");
+    private static final List<String> TOP_DOWN = List.of("app", "backup", "client", "legacy", "api", "http", "drive",
+            "piece", "directory", "object", "cluster", "chunk", "parser", "common");
     private static final DescribedPredicate<JavaClass> PROTOCOLS_FOR_FILES =
             resideInAnyPackage(patterns(List.of("api.files", "api.s3", "api.dav", "api.sync", "legacy")))
                     .and(not(resideInAPackage("apidrive.legacy.original")));
@@ -80,7 +80,8 @@ class PackagesTest {
     static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()
             .that().resideInAnyPackage("apidrive.app.launch", "apidrive.app.jetty")
             .should().dependOnClassesThat(resideInAPackage("apidrive..")
-                    .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.client..", "apidrive.common..")))
+                    .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.backup..", "apidrive.client..",
+                            "apidrive.common..")))
                     .or(resideInAPackage("apidrive.common.sql"))
                     .and(not(belongToAnyOf(AdminAccess.class, KeyReplacement.class, DirectoryRestore.class,
                             DirectoryTool.class, RouteTable.class, Route.class))));

@@ -20,6 +20,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.backup.InOrder;
+import apidrive.backup.PointReader;
 import apidrive.client.cli.Progress;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;

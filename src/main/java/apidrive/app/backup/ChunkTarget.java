@@ -2,6 +2,7 @@ package apidrive.app.backup;
 
 import java.util.List;
 
+import apidrive.client.cli.CommandFailure;
 import apidrive.drive.backup.RestoredChunk;
 
 /** Where a restore stores chunks. Methods throw a {@link CommandFailure}. Thread-safe. */

@@ -16,6 +16,9 @@ import javax.sql.DataSource;
 
 import apidrive.app.database.NodeDatabase;
 import apidrive.app.postgres.DirectoryCopy;
+import apidrive.backup.Console;
+import apidrive.backup.PointReader;
+import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;

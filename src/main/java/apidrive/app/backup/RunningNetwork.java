@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 import apidrive.app.keys.CommandPeers;
+import apidrive.backup.Retries;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.cluster.transport.PeerClient;

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
+import apidrive.backup.Console;
+import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.Progress;
 import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.app.AdminAccess;
-import apidrive.app.backup.Backups;
-import apidrive.app.backup.Console;
+import apidrive.backup.Backups;
+import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.NodeQuery;

@@ -2,8 +2,8 @@ package apidrive.app.launch;
 
 import java.util.List;
 
-import apidrive.app.backup.Console;
 import apidrive.app.database.NodeDatabase;
+import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;

@@ -2,7 +2,7 @@ package apidrive.app.launch;
 
 import java.io.IOException;
 
-import apidrive.app.backup.Console;
+import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.LocalArguments;

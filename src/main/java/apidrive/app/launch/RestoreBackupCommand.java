@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 import apidrive.app.backup.BackupRestore;
-import apidrive.app.backup.Console;
+import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNode;
-import apidrive.app.backup.Backups;
-import apidrive.app.backup.Console;
+import apidrive.backup.Backups;
+import apidrive.backup.Console;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.testing.TestAdmin;

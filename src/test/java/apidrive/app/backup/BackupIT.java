@@ -33,6 +33,7 @@ import apidrive.api.s3.TestS3;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.app.launch.WarProcess;
+import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;

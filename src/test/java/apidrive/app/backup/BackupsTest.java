@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 import apidrive.app.TestNode;
+import apidrive.backup.Backups;
+import apidrive.backup.Console;
+import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;

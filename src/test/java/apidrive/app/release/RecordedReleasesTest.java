@@ -16,7 +16,7 @@ import java.util.Properties;
 
 import apidrive.app.TestNode;
 import apidrive.app.backup.BackupRestore;
-import apidrive.app.backup.Console;
+import apidrive.backup.Console;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;

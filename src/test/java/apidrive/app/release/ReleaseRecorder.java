@@ -15,8 +15,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import apidrive.app.TestNode;
-import apidrive.app.backup.Backups;
-import apidrive.app.backup.Console;
+import apidrive.backup.Backups;
+import apidrive.backup.Console;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.config.KeyFile;

@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

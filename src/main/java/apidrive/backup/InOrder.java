@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -11,10 +11,10 @@ import java.util.concurrent.Future;
 import apidrive.common.job.Futures;
 
 /** Runs a few tasks at a time, and hands their results to the calling thread in the order of their submission. */
-final class InOrder<T> {
+public final class InOrder<T> {
     /** Processes a result. */
     @FunctionalInterface
-    interface Receiver<T> {
+    public interface Receiver<T> {
         void accept(T result) throws IOException, InterruptedException;
     }
 
@@ -24,14 +24,14 @@ final class InOrder<T> {
     private final Deque<Future<T>> running = new ArrayDeque<>();
 
     /** At most {@code window} results are in memory. */
-    InOrder(ExecutorService threads, int window, Receiver<T> receiver) {
+    public InOrder(ExecutorService threads, int window, Receiver<T> receiver) {
         this.threads = threads;
         this.window = window;
         this.receiver = receiver;
     }
 
     /** Starts a task. Throws what an earlier task or the receiver throws. */
-    void submit(Callable<T> task) throws IOException, InterruptedException {
+    public void submit(Callable<T> task) throws IOException, InterruptedException {
         if (running.size() == window) {
             receiveOldest();
         }
@@ -39,7 +39,7 @@ final class InOrder<T> {
     }
 
     /** Returns when the receiver has got all results. */
-    void drain() throws IOException, InterruptedException {
+    public void drain() throws IOException, InterruptedException {
         while (!running.isEmpty()) {
             receiveOldest();
         }

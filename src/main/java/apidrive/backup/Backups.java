@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
+import apidrive.backup.storage.DiskFiles;
 import apidrive.chunk.Slots;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;

@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 
@@ -14,6 +14,7 @@ import java.util.PrimitiveIterator;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.KeyFile;
@@ -26,14 +27,14 @@ import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 
 /** Reads the stored bytes of items from a restore point, and verifies them. Thread-safe. */
-final class PointReader implements Closeable {
+public final class PointReader implements Closeable {
     private final Packs packs;
     private final RestorePoint point;
     private final RestorePoint.Summary summary;
     private final Indexes indexes;
 
     /** Opens the finished point with this number, or else the newest. Throws a {@link CommandFailure}. */
-    PointReader(Path path, Optional<Integer> number) throws IOException {
+    public PointReader(Path path, Optional<Integer> number) throws IOException {
         BackupFolder folder = BackupFolder.open(path);
         this.packs = folder.packs();
         this.point = folder.finishedPoint(number);
@@ -46,7 +47,7 @@ final class PointReader implements Closeable {
     }
 
     /** Returns the dump. Throws a {@link CommandFailure} unless the master key in the settings opens it. */
-    Dump dump(NodeConfig config) {
+    public Dump dump(NodeConfig config) {
         Path file = config.access().masterKeyFile();
         if (Files.notExists(file)) {
             throw new CommandFailure(ExitCode.FAILED, "The master key " + file + " is missing. Name the file that you "
@@ -62,7 +63,7 @@ final class PointReader implements Closeable {
         }
     }
 
-    RestorePoint.Summary summary() {
+    public RestorePoint.Summary summary() {
         return summary;
     }
 
@@ -70,7 +71,7 @@ final class PointReader implements Closeable {
      * Returns a segment. The bytes of a key never change, so any point that has them intact will do. Throws
      * OBJECT_NOT_FOUND or DIGEST_MISMATCH.
      */
-    Segment read(UUID key, int number) {
+    public Segment read(UUID key, int number) {
         List<Segment> intact = new ArrayList<>();
         List<ProblemException> failures = new ArrayList<>();
         try {
@@ -93,7 +94,7 @@ final class PointReader implements Closeable {
     }
 
     /** Opens the bytes of an item. This and later reads throw like {@link #read}. */
-    StoredBytes open(UUID key) {
+    public StoredBytes open(UUID key) {
         Segment first = read(key, 0);
         return new StoredBytes(first.itemBytes(), (from, to) -> {
             PrimitiveIterator.OfInt numbers =

@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
@@ -22,6 +22,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.backup.storage.DiskFiles;
 import apidrive.common.problem.ProblemException;
 import apidrive.drive.backup.Segment;
 

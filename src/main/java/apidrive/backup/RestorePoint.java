@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
+import apidrive.backup.storage.DiskFiles;
 import apidrive.common.os.Fsync;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
@@ -16,7 +17,7 @@ import apidrive.common.wire.Format;
 import apidrive.drive.backup.Snapshot;
 
 /** The files of one run of {@code backup}. The summary is written last; without it, the point is unfinished. */
-record RestorePoint(int number, Path folder) {
+public record RestorePoint(int number, Path folder) {
     /**
      * What a finished restore point has.
      *
@@ -26,7 +27,8 @@ record RestorePoint(int number, Path folder) {
      * @param slots     the slots that one copy of all chunks needs, at most
      * @param missing   the contents, parts, objects and uploads that the drive could not read
      */
-    record Summary(Instant time, String directory, Digest dump, long segments, long bytes, long slots, long missing) {
+    public record Summary(Instant time, String directory, Digest dump, long segments, long bytes, long slots,
+            long missing) {
     }
 
     Path dump() {
@@ -38,7 +40,7 @@ record RestorePoint(int number, Path folder) {
     }
 
     /** Returns the summary; empty if the point is unfinished. Throws IOException if it is damaged or too new. */
-    Optional<Summary> summary() throws IOException {
+    public Optional<Summary> summary() throws IOException {
         if (!Files.exists(summaryFile())) {
             return Optional.empty();
         }

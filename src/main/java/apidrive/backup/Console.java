@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -9,24 +9,24 @@ import apidrive.common.text.Formats;
 
 /** Where a command prints: results to {@code out}; progress and faults to {@code err}. */
 public record Console(PrintWriter out, PrintWriter err, boolean isQuiet) {
-    void print(String line) {
+    public void print(String line) {
         out.println(line);
         out.flush();
     }
 
     /** Prints a fault or warning, which may contain the name of a file. */
-    void warn(String line) {
+    public void warn(String line) {
         err.println(Table.printable(line));
         err.flush();
     }
 
     /** Shows progress in bytes; {@code total} is 0 if it is not known. */
-    Progress progress(String label, long total) {
+    public Progress progress(String label, long total) {
         return new Progress(err, isQuiet, Progress.isTerminal(), label, total, 0);
     }
 
     /** Formats an amount that was transferred since {@code startNanos}: "2.0 GiB in 20.0 s (102.4 MiB/s)". */
-    static String transferred(long bytes, long startNanos) {
+    public static String transferred(long bytes, long startNanos) {
         Duration took = Duration.ofNanos(Math.max(1, System.nanoTime() - startNanos));
         return Formats.bytes(bytes) + " in " + Progress.duration(took) + " ("
                 + Formats.bytes(Math.round(bytes * 1e9 / took.toNanos())) + "/s)";

@@ -1,20 +1,20 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.time.Duration;
 
 /** Paces the attempts of one request. Its time runs from the construction. */
-final class Retries {
+public final class Retries {
     private final long start = System.nanoTime();
     private final Duration limit;
     private final Duration pause;
 
-    Retries(Duration limit, Duration pause) {
+    public Retries(Duration limit, Duration pause) {
         this.limit = limit;
         this.pause = pause;
     }
 
     /** Waits before the next attempt; throws {@code failure} instead if the time is up. */
-    void pauseOrThrow(RuntimeException failure) throws InterruptedException {
+    public void pauseOrThrow(RuntimeException failure) throws InterruptedException {
         if (System.nanoTime() - start > limit.toNanos()) {
             throw failure;
         }

@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup;
 
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +26,7 @@ import apidrive.client.http.ServerResponse;
 import apidrive.client.http.StreamedBody;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.directory.backup.CatalogItem;
 import apidrive.drive.backup.Segment;

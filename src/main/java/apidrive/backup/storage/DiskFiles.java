@@ -1,4 +1,4 @@
-package apidrive.app.backup;
+package apidrive.backup.storage;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,19 +15,19 @@ import apidrive.common.os.Fsync;
 import apidrive.common.wire.Digest;
 
 /** Operations on local files. */
-final class DiskFiles {
+public final class DiskFiles {
     private DiskFiles() {
     }
 
     /** Renames a finished file. After a power failure, {@code target} has its old bytes or all new ones. */
-    static void replace(Path draft, Path target) throws IOException {
+    public static void replace(Path draft, Path target) throws IOException {
         Fsync.file(draft);
         Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         Fsync.folder(target.toAbsolutePath().getParent());
     }
 
     /** Creates a folder durably, unless it exists. Its parent must exist. */
-    static Path createFolder(Path folder) throws IOException {
+    public static Path createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectory(folder);
             Fsync.folder(folder.toAbsolutePath().getParent());
@@ -36,7 +36,7 @@ final class DiskFiles {
     }
 
     /** Returns the entries of a folder, sorted; none if it does not exist. */
-    static List<Path> list(Path folder) throws IOException {
+    public static List<Path> list(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -46,7 +46,7 @@ final class DiskFiles {
     }
 
     /** Deletes a file, or a folder with everything in it. Follows no links. */
-    static void deleteTree(Path path) throws IOException {
+    public static void deleteTree(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             for (Path entry : list(path)) {
                 deleteTree(entry);
@@ -55,7 +55,7 @@ final class DiskFiles {
         Files.deleteIfExists(path);
     }
 
-    static Digest sha256(Path file) throws IOException {
+    public static Digest sha256(Path file) throws IOException {
         MessageDigest digest = Digest.begin("SHA-256");
         try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             Files.copy(file, out);
