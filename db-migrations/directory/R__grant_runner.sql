@@ -10,6 +10,8 @@ GRANT SELECT, INSERT, DELETE ON directory.policy_setting TO "${runner}";
 GRANT SELECT, INSERT ON directory.saved_master_key TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.full_node TO "${runner}";
 GRANT SELECT, UPDATE, DELETE ON directory.backup_restore TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.backup_plan, directory.backup_status, directory.file_restore TO
+      "${runner}";
 GRANT SELECT, UPDATE ON directory.job_lock TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dump_status, directory.revived_pin TO "${runner}";
 

@@ -57,6 +57,11 @@
       <item name="Public access" href="write-access.html"/>
       <item name="Strangers" href="strangers.html"/>
       <item name="Backup" href="backup.html"/>
+      <item name="Places for backups" href="backup-places.html"/>
+      <item name="Backup by command" href="backup-command.html"/>
+      <item name="Bring back a file" href="bring-back.html"/>
+      <item name="Restore a drive" href="restore-backup.html"/>
+      <item name="Export a space" href="export.html"/>
       <item name="Is my drive healthy?" href="health.html"/>
       <item name="Operations" href="operations.html"/>
       <item name="Upgrades" href="upgrades.html"/>

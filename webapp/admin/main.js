@@ -10,6 +10,7 @@ import { el, head } from './dom.js';
 import { icon } from './icons.js';
 import { locate } from './sections.js';
 import { activity } from './views/activity.js';
+import { backups } from './views/backups.js';
 import { diagnostics } from './views/diagnostics.js';
 import { files } from './views/files.js';
 import { overview } from './views/overview.js';
@@ -19,7 +20,7 @@ import { servers } from './views/servers.js';
 import { settings } from './views/settings.js';
 import { shares } from './views/shares.js';
 
-const VIEWS = { overview, people, files, shares, servers, activity, settings, diagnostics };
+const VIEWS = { overview, people, files, shares, servers, backups, activity, settings, diagnostics };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
 let lacksAccount = false;

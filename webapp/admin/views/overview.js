@@ -9,6 +9,7 @@ import { poll } from '../../shared/poll.js';
 import { ago, bytes, plural } from '../format.js';
 import { recentFailover } from './servers/directory.js';
 import { fetchServers } from './servers/members.js';
+import { backupLine } from './overview/backup.js';
 import { activityCard, serversCard, spacesCard } from './overview/cards.js';
 import { masterKeyCard } from './overview/master-key.js';
 import { checksCard, problemItem, problemsOf, unchecked } from './overview/problems.js';
@@ -32,6 +33,7 @@ const SOURCES = {
   owners: { interval: SELDOM, read: () => api.get('network/unreachable-owners') },
   masterKey: { interval: SELDOM, read: () => api.get('master-key') },
   changes: { interval: SELDOM, read: async () => (await api.get('changes?limit=4')).Entries },
+  backup: { interval: SELDOM, read: () => api.get('backup-plan') },
 };
 
 export const overview = {
@@ -68,6 +70,7 @@ export const overview = {
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
         known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
+        known.backup ? backupLine(known.backup) : null,
         known.servers ? serversCard(known.servers, known.directory, tools) : null,
         el('div', { class: 'grid wide', 'data-key': 'more' },
           known.spaces && spacesCard(known.spaces, known.storage), known.changes && activityCard(known.changes)),

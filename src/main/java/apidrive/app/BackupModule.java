@@ -1,20 +1,74 @@
 package apidrive.app;
 
 import java.util.List;
+import java.util.Optional;
 
 import apidrive.api.admin.drive.BackupResource;
+import apidrive.backup.files.FileRestores;
+import apidrive.backup.files.RestorePointResource;
+import apidrive.backup.plan.BackupJob;
+import apidrive.backup.plan.BackupMailJob;
+import apidrive.backup.plan.BackupPlanResource;
+import apidrive.backup.plan.BackupPlans;
+import apidrive.backup.plan.BackupWatch;
+import apidrive.backup.plan.LocalSource;
 import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.health.Topic;
+import apidrive.common.job.JobRunner;
+import apidrive.common.mail.Mailer;
 import apidrive.directory.account.Audit;
 import apidrive.drive.backup.RestoreRoute;
 import apidrive.drive.backup.SegmentReader;
+import apidrive.http.Drives;
+import io.micrometer.core.instrument.Gauge;
 
-/** The part of a node that serves the commands {@code backup} and {@code restore-backup}. */
-record BackupModule(NodeContext context, StorageModules storage, PieceModule pieces) {
-    BackupResource resource() {
-        SegmentReader segments =
-                new SegmentReader(storage.objects().reader(), storage.replication().chunks(), pieces.reader());
-        return new BackupResource(context.directoryDatabase(), () -> context.keys().master().orElseThrow(), segments,
-                new Audit(context.directory().connection(), context.config().url()));
+/** The part of a node that makes and watches backups, brings back files, and serves the commands for backups. */
+final class BackupModule implements AutoCloseable {
+    private final NodeContext context;
+    private final StorageModules storage;
+    private final SegmentReader segments;
+    private final BackupPlans plans;
+    private final BackupWatch watch;
+    private final BackupJob job;
+    private final FileRestores restores;
+
+    BackupModule(NodeContext context, StorageModules storage, PieceModule pieces, Drives drives) {
+        this.context = context;
+        this.storage = storage;
+        this.segments = new SegmentReader(storage.objects().reader(), storage.replication().chunks(), pieces.reader());
+        this.plans = new BackupPlans(context.directoryDatabase(), () -> context.keys().master().orElseThrow(),
+                storage.network().view().self(), context.config().url(), context.config().backupFolders());
+        this.watch = new BackupWatch(plans);
+        this.job = new BackupJob(plans, new LocalSource(plans.database(), plans.masterKey(), segments),
+                context.directory().connection()::isUp);
+        this.restores = new FileRestores(plans, drives);
+    }
+
+    List<Object> resources(JobRunner jobs) {
+        Audit audit = new Audit(context.directory().connection(), context.config().url());
+        return List.of(new BackupResource(plans.database(), plans.masterKey(), segments, audit),
+                new BackupPlanResource(plans, watch, jobs, audit), new RestorePointResource(plans, restores));
+    }
+
+    /** For a full node only. */
+    void start(JobRunner jobs, Optional<Mailer> mailer) {
+        jobs.start(job);
+        mailer.ifPresent(found -> jobs.start(new BackupMailJob(plans.database(),
+                context.directory().connection()::isUp, watch, found, context.config().publicUrl())));
+        context.health().poll(Topic.BACKUP, watch::check);
+        Gauge.builder("apidrive.backup.last.good.timestamp", watch::lastGoodSeconds).baseUnit("seconds")
+                .description("Time of the last good backup; 0 if there is none").register(context.metrics());
+    }
+
+    /** See {@link BackupWatch#describeLastGood}. */
+    Optional<String> describeLastGood() {
+        return watch.describeLastGood();
+    }
+
+    @Override
+    public void close() {
+        job.close();
+        restores.close();
     }
 
     /** None in an open network, where strangers can sign calls too. */

@@ -217,6 +217,10 @@ final class DriveModule implements AutoCloseable {
         return directory;
     }
 
+    Drives drives() {
+        return drives;
+    }
+
     InlineUsageJob inline() {
         return inline;
     }

@@ -144,7 +144,7 @@ public final class Node implements AutoCloseable {
         this.dumps = new DumpModule(context, storage);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
         this.health = new HealthModule(context, storage, admin, jobs);
-        this.backup = new BackupModule(context, storage, pieces);
+        this.backup = new BackupModule(context, storage, pieces, drive.drives());
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
         this.handlers = createHandlers();
@@ -185,6 +185,7 @@ public final class Node implements AutoCloseable {
         if (!stopped) {
             stopped = true;
             admin.close();
+            backup.close();
             dumps.dumpBeforeStop();
             context.directory().group().handOver();
             network.close();
@@ -246,6 +247,7 @@ public final class Node implements AutoCloseable {
             drive.start(jobs);
             dumps.start(jobs);
             signOn.start(jobs);
+            backup.start(jobs, access.mailer());
             admin.startWithDirectory();
         }
         health.start(jobs);
@@ -292,7 +294,7 @@ public final class Node implements AutoCloseable {
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
         all.addAll(signOn.resources(access.authenticator()));
-        all.add(backup.resource());
+        all.addAll(backup.resources(jobs));
         all.add(drive.webhookResource());
         all.addAll(owners.resources(drive.directory()));
         all.addAll(objects.resources());

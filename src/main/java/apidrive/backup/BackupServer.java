@@ -7,7 +7,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +25,6 @@ import apidrive.client.http.ServerResponse;
 import apidrive.client.http.StreamedBody;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.directory.backup.CatalogItem;
 import apidrive.drive.backup.Segment;
@@ -36,17 +34,13 @@ import apidrive.drive.backup.Segment;
  * until some minutes after this process is killed. Methods throw a {@link CommandFailure} if the node refuses, or
  * stays away for two minutes. Thread-safe.
  */
-final class BackupServer implements AutoCloseable {
+final class BackupServer implements BackupSource, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofHours(2);  // the node answers after its dump
     private static final Duration RENEWAL = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int OK = 200;
     private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
-    private static final Set<Problem> LOST = EnumSet.of(Problem.OBJECT_NOT_FOUND, Problem.OBJECT_DELETED,
-            Problem.CHUNK_NOT_FOUND, Problem.CHUNK_DAMAGED, Problem.CHUNK_BLOCKED);
-    /** Asked for once more only: a sleeping desktop member must not cost minutes for each of its files. */
-    private static final Set<Problem> UNAVAILABLE = EnumSet.of(Problem.CHUNK_UNAVAILABLE, Problem.STORE_UNAVAILABLE);
 
     private final NodeQuery node;
     private final URI hold;
@@ -61,8 +55,8 @@ final class BackupServer implements AutoCloseable {
         timer.scheduleWithFixedDelay(() -> renew(notes), RENEWAL.toSeconds(), RENEWAL.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Saves a {@link apidrive.drive.backup.Snapshot}. */
-    void downloadSnapshot(Path file) throws IOException, InterruptedException {
+    @Override
+    public void saveSnapshot(Path file) throws IOException, InterruptedException {
         try (Http patient = new Http(SNAPSHOT_TIMEOUT, node.tokens());
              FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             StreamedBody body = new StreamedBody(Long.MAX_VALUE, bytes -> {
@@ -78,8 +72,8 @@ final class BackupServer implements AutoCloseable {
         }
     }
 
-    /** Returns an encoded segment, not yet verified. Throws a {@link ProblemException} if the drive cannot read it. */
-    byte[] segment(CatalogItem item, int number) throws InterruptedException {
+    @Override
+    public byte[] segment(CatalogItem item, int number) throws InterruptedException {
         Retries retries = new Retries(TIMEOUT, PAUSE);
         for (int attempt = 1; ; attempt++) {
             RequestFailure failure;
@@ -98,9 +92,18 @@ final class BackupServer implements AutoCloseable {
         }
     }
 
-    /** Returns the path of a file that has the item's bytes, or else the item's id. */
-    String describe(CatalogItem item) throws InterruptedException {
+    @Override
+    public String describe(CatalogItem item) throws InterruptedException {
         return item.describe(node.get(route("names/" + item.pin())).text("Name").orElse(""));
+    }
+
+    /** Tells the drive how the backup has ended, for its admin page and alerts. */
+    void report(Document result, Consumer<String> notes) throws InterruptedException {
+        try {
+            node.send("POST", route("results"), result);
+        } catch (CommandFailure e) {
+            notes.accept("The admin page will not show this backup: " + e.getMessage());
+        }
     }
 
     @Override
@@ -117,7 +120,7 @@ final class BackupServer implements AutoCloseable {
 
     private RequestFailure requireTemporary(ServerResponse answer, int attempt) {
         Optional<Problem> problem = answer.problem();
-        if (problem.filter(found -> LOST.contains(found) || UNAVAILABLE.contains(found) && attempt > 1).isPresent()) {
+        if (problem.filter(found -> BackupSource.isMissing(found, attempt)).isPresent()) {
             throw problem.get().because(answer.document().text("detail").orElse(answer.describe()));
         }
         if (!TEMPORARY.contains(answer.status())) {

@@ -1,57 +1,66 @@
 package apidrive.backup;
 
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
-import apidrive.backup.storage.DiskFiles;
-import apidrive.chunk.Slots;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Report;
 import apidrive.client.cli.Table;
 import apidrive.client.http.NodeQuery;
-import apidrive.common.os.Fsync;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
-import apidrive.drive.backup.Snapshot;
+import apidrive.common.wire.Document;
+import apidrive.directory.backup.GoodBackup;
 
-/** Makes, lists and drops the restore points in a folder. Methods throw a {@link CommandFailure} for the operator. */
+/** Makes, lists and drops the restore points in a target. Methods throw a {@link CommandFailure} for the operator. */
 public final class Backups {
-    private final Path path;
+    private final BackupTarget target;
+    private final RestorePoints points;
     private final Console console;
 
-    public Backups(Path path, Console console) {
-        this.path = path;
+    public Backups(BackupTarget target, Console console) {
+        this.target = target;
+        this.points = new RestorePoints(target);
         this.console = console;
     }
 
-    /**
-     * Adds a restore point; returns whether it has every byte. That depends on the segments in the folder alone, not
-     * on whether the drive held back its releases all the time.
-     *
-     * @param verifies whether to read the segments of earlier points, and copy damaged ones again
-     */
+    /** Makes a {@link BackupRun} through a node, and tells it the result; returns whether the point has every byte. */
     public boolean add(NodeQuery node, boolean verifies) throws IOException, InterruptedException {
-        BackupFolder folder = BackupFolder.create(path);
-        Closeable lock = folder.lock();
-        try (lock; BackupServer server = new BackupServer(node, console::warn)) {
-            List<RestorePoint> earlier = folder.points();
-            boolean isComplete = fill(folder, folder.createPoint(), earlier, server, verifies);
-            for (RestorePoint point : earlier) {
-                if (isComplete && !point.isFinished()) {
-                    point.delete();
-                }
+        try (BackupServer server = new BackupServer(node, console::warn)) {
+            try (BackupRun run = new BackupRun(target, server, console)) {
+                GoodBackup point = run.addPoint(verifies);
+                server.report(run.shortfall().map(text -> new Document().with("Failure", text))
+                        .orElseGet(point::document), console::warn);
+                return run.shortfall().isEmpty();
+            } catch (IOException | RuntimeException e) {
+                server.report(new Document().with("Failure", explain(e)), console::warn);
+                throw e;
             }
-            return isComplete;
         }
+    }
+
+    /** Returns a sentence for an administrator about a failure of a backup or its target. */
+    public static String explain(Throwable failure) {
+        String text = failure instanceof ProblemException problem ? problem.detail()
+                : failure instanceof UncheckedIOException unchecked ? explain(unchecked.getCause())
+                : failure instanceof IOException io ? Report.describe(io)
+                : Objects.toString(failure.getMessage(), failure.toString());
+        return text.endsWith(".") ? text : text + ".";
     }
 
     /** Prints a line for each restore point, the oldest first. */
     public void list() throws IOException {
-        for (RestorePoint point : BackupFolder.open(path).points()) {
+        for (RestorePoint point : points.requireAny()) {
             console.print(point.number() + "  " + point.summary().map(summary -> Table.time(summary.time()) + "  "
                     + Formats.bytes(summary.bytes()) + "  " + summary.slots() + " slots  "
                     + (summary.missing() == 0 ? "complete" : summary.missing() + " missing")).orElse("unfinished"));
@@ -60,94 +69,40 @@ public final class Backups {
 
     /** Drops the restore points that are older than the newest {@code count} complete ones. */
     public void keepNewest(int count) throws IOException {
-        BackupFolder folder = BackupFolder.open(path);
-        Closeable lock = folder.lock();
-        try (lock) {
-            List<RestorePoint> points = folder.points();
-            int firstKept = points.size();
-            for (int complete = 0; complete < count && firstKept > 0;) {
-                firstKept--;
-                complete += points.get(firstKept).summary().filter(found -> found.missing() == 0).isPresent() ? 1 : 0;
-            }
-            drop(folder, points.subList(0, firstKept));
+        List<RestorePoint> all = points.requireAny();
+        int firstKept = all.size();
+        for (int complete = 0; complete < count && firstKept > 0;) {
+            firstKept--;
+            complete += all.get(firstKept).summary().filter(found -> found.missing() == 0).isPresent() ? 1 : 0;
         }
+        points.drop(all.subList(0, firstKept), console);
+    }
+
+    /** Drops the finished points that {@code retention} does not keep. An incomplete one displaces no complete one. */
+    public void keep(Retention retention, ZoneId zone) throws IOException {
+        List<RestorePoint> finished = points.all().stream().filter(RestorePoint::isFinished).toList();
+        NavigableMap<Integer, LocalDate> all = new TreeMap<>();
+        NavigableMap<Integer, LocalDate> complete = new TreeMap<>();
+        for (RestorePoint point : finished) {
+            RestorePoint.Summary summary = point.summary().orElseThrow();
+            all.put(point.number(), LocalDate.ofInstant(summary.time(), zone));
+            if (summary.missing() == 0) {
+                complete.put(point.number(), all.get(point.number()));
+            }
+        }
+        Set<Integer> kept = new HashSet<>(retention.select(all));
+        kept.addAll(retention.select(complete));
+        points.drop(finished.stream().filter(point -> !kept.contains(point.number())).toList(), console);
     }
 
     /** Drops the restore points with these numbers. */
     public void drop(Set<Integer> numbers) throws IOException {
-        BackupFolder folder = BackupFolder.open(path);
-        Closeable lock = folder.lock();
-        try (lock) {
-            List<RestorePoint> points =
-                    folder.points().stream().filter(point -> numbers.contains(point.number())).toList();
-            if (points.size() < numbers.size()) {
-                throw new CommandFailure(ExitCode.FAILED, "Nothing was dropped, because one of these restore points "
-                        + "does not exist. See apidrive backup --list " + path);
-            }
-            drop(folder, points);
+        List<RestorePoint> named =
+                points.requireAny().stream().filter(point -> numbers.contains(point.number())).toList();
+        if (named.size() < numbers.size()) {
+            throw new CommandFailure(ExitCode.FAILED, "Nothing was dropped, because one of these restore points "
+                    + "does not exist. See apidrive backup --list " + target);
         }
-    }
-
-    private void drop(BackupFolder folder, List<RestorePoint> points) throws IOException {
-        long freed = folder.drop(points, console::warn);
-        console.print("Restore points dropped: " + points.size() + "; freed " + Formats.bytes(freed) + ".");
-    }
-
-    private boolean fill(BackupFolder folder, RestorePoint point, List<RestorePoint> earlier, BackupServer server,
-            boolean verifies) throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        Path download = point.folder().resolve("snapshot.part");
-        Path catalog = point.folder().resolve("catalog.part");
-        try (Indexes indexes = new Indexes(earlier);
-             PointWriter writer = new PointWriter(folder.packs(), point.index())) {
-            server.downloadSnapshot(download);
-            Snapshot snapshot = Snapshot.unpack(download, point.dump(), catalog);
-            Files.delete(download);
-            requireSameDrive(earlier, snapshot);
-            SegmentCopier.Counts counts = new SegmentCopier(server, indexes,
-                    entry -> isUsable(folder.packs(), entry, verifies), writer, console)
-                    .copy(catalog, snapshot.bytes());
-            Fsync.file(point.dump());
-            point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(),
-                    DiskFiles.sha256(point.dump()), writer.finish(), counts.bytes, Slots.needed(counts.room),
-                    counts.missing));
-            report(point, snapshot, counts, start);
-            return counts.missing == 0;
-        } finally {
-            Files.deleteIfExists(download);
-            Files.deleteIfExists(catalog);
-            if (!point.isFinished()) {
-                Files.deleteIfExists(point.dump());
-            }
-        }
-    }
-
-    private void requireSameDrive(List<RestorePoint> earlier, Snapshot snapshot) throws IOException {
-        for (RestorePoint point : earlier) {
-            if (point.summary().filter(summary -> !summary.directory().equals(snapshot.directory())).isPresent()) {
-                throw new CommandFailure(ExitCode.FAILED,
-                        path + " has backups of another drive. Name another folder.");
-            }
-        }
-    }
-
-    private static boolean isUsable(Packs packs, Index.Entry entry, boolean verifies) {
-        try {
-            return verifies ? packs.read(entry).itemBytes() == entry.itemBytes()
-                    : Files.exists(packs.file(entry.pack()));
-        } catch (ProblemException damaged) {
-            return false;
-        }
-    }
-
-    private void report(RestorePoint point, Snapshot snapshot, SegmentCopier.Counts counts, long start) {
-        console.print("Restore point " + point.number() + " has the drive as of " + snapshot.time() + ": "
-                + Formats.bytes(counts.bytes) + ". New: " + Console.transferred(counts.copiedBytes, start) + ".");
-        console.print("Not in the backup: the master key, which a restore needs, and single chunks with a lease"
-                + (counts.blocked == 0 ? "." : ", and " + counts.blocked + " blocked files or objects."));
-        if (counts.missing > 0) {
-            console.warn("The restore point is incomplete: the drive could not read " + counts.missing
-                    + " files or objects. Bring back their servers or stores, and run the same command again.");
-        }
+        points.drop(named, console);
     }
 }

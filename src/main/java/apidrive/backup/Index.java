@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /**
@@ -65,10 +66,13 @@ final class Index implements Closeable {
         return Optional.empty();
     }
 
-    long countIntactEntries() throws IOException {
+    /** Passes the intact entries to {@code visitor}, and returns their number. */
+    long readAll(Consumer<Entry> visitor) throws IOException {
         long intact = 0;
         for (long position = 0; position < entries; position++) {
-            intact += read(position).isPresent() ? 1 : 0;
+            Optional<Entry> entry = read(position);
+            entry.ifPresent(visitor);
+            intact += entry.isPresent() ? 1 : 0;
         }
         return intact;
     }

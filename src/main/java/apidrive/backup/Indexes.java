@@ -2,11 +2,14 @@ package apidrive.backup;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.ArrayList;
+import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+
+import com.google.common.collect.Lists;
 
 /** The indexes of several restore points. Thread-safe. */
 final class Indexes implements Closeable {
@@ -16,21 +19,19 @@ final class Indexes implements Closeable {
         boolean accepts(Index.Entry entry) throws IOException;
     }
 
-    private final List<Index> newestFirst = new ArrayList<>();
+    private final List<RestorePoint> points;
+    private final Map<Integer, Optional<Index>> opened = new HashMap<>();
 
-    /** Opens the indexes of {@code points}, which are in ascending order. Skips points that have none. */
-    Indexes(List<RestorePoint> points) throws IOException {
-        for (RestorePoint point : points) {
-            if (Files.exists(point.index())) {
-                newestFirst.add(0, new Index(point.index()));
-            }
-        }
+    /** Searches the last of {@code points} first. Fetches each index when it is first needed. */
+    Indexes(List<RestorePoint> points) {
+        this.points = Lists.reverse(points);
     }
 
-    /** Returns the newest entry of a segment that {@code filter} accepts. */
+    /** Returns the first entry of a segment that {@code filter} accepts. */
     Optional<Index.Entry> find(UUID key, int number, Filter filter) throws IOException {
-        for (Index index : newestFirst) {
-            Optional<Index.Entry> entry = index.find(key, number);
+        for (RestorePoint point : points) {
+            Optional<Index> index = open(point);
+            Optional<Index.Entry> entry = index.isPresent() ? index.get().find(key, number) : Optional.empty();
             if (entry.isPresent() && filter.accepts(entry.get())) {
                 return entry;
             }
@@ -39,9 +40,20 @@ final class Indexes implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        for (Index index : newestFirst) {
+    public synchronized void close() throws IOException {
+        for (Index index : opened.values().stream().flatMap(Optional::stream).toList()) {
             index.close();
         }
+    }
+
+    private synchronized Optional<Index> open(RestorePoint point) throws IOException {
+        if (!opened.containsKey(point.number())) {
+            try {
+                opened.put(point.number(), Optional.of(new Index(point.fetch(RestorePoint.INDEX))));
+            } catch (NoSuchFileException e) {
+                opened.put(point.number(), Optional.empty());
+            }
+        }
+        return opened.get(point.number());
     }
 }

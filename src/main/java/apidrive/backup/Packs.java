@@ -5,23 +5,28 @@ import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.common.problem.ProblemException;
 import apidrive.drive.backup.Segment;
@@ -30,30 +35,52 @@ import apidrive.drive.backup.Segment;
  * The packs of a backup: ZIP files without compression, with an entry {@code KEY.NUMBER} for each segment. An index
  * names the pack but no position in it, so a pack can be rewritten without changing any index.
  */
-record Packs(Path folder) {
-    private static final Pattern FILE = Pattern.compile("([0-9a-f-]{36})\\.zip");
+record Packs(BackupTarget target) {
+    private static final String FOLDER = "packs/";
+    private static final Pattern FILE =
+            Pattern.compile(FOLDER + "../([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})\\.zip");
     private static final int MAX_WASTE_DIVISOR = 10;  // a pack is rewritten once a tenth of it is not needed
+    private static final int ENTRY_OVERHEAD = 512;  // about the bytes that a pack adds to those of a segment
 
-    /** Decides whether a restore point needs a segment in a pack. */
-    @FunctionalInterface
-    interface Need {
-        boolean isNeeded(UUID key, int number, UUID pack) throws IOException;
+    static String name(UUID pack) {
+        return FOLDER + pack.toString().substring(0, 2) + "/" + pack + ".zip";
     }
 
-    Path file(UUID pack) {
-        return folder.resolve(pack.toString().substring(0, 2)).resolve(pack + ".zip");
+    /** Returns the bytes of each pack. */
+    Map<UUID, Long> sizes() throws IOException {
+        Map<String, Long> files = target.list(FOLDER);
+        return files.keySet().stream().map(FILE::matcher).filter(Matcher::matches).collect(
+                Collectors.toMap(name -> UUID.fromString(name.group(1)), name -> files.get(name.group()), Math::max));
+    }
+
+    /**
+     * Returns the packs that a new point may share. Only a locked target can {@link #compact} packs. In any other, a
+     * pack of which the last finished point needs less than half is given up, and goes with the points that name it.
+     */
+    Set<UUID> reusable(List<RestorePoint> earlier) throws IOException {
+        Map<UUID, Long> sizes = sizes();
+        Optional<RestorePoint> last =
+                earlier.stream().filter(RestorePoint::isFinished).reduce((older, newer) -> newer);
+        if (!target.lock() && last.isPresent()) {
+            Map<UUID, Long> needed = new HashMap<>();
+            last.get().readIndex(entry -> needed.merge(entry.pack(),
+                    (long) Segment.length(entry.itemBytes(), entry.number()) + ENTRY_OVERHEAD, Long::sum));
+            sizes.keySet().removeIf(pack -> needed.containsKey(pack) && needed.get(pack) < sizes.get(pack) / 2);
+        }
+        return sizes.keySet();
     }
 
     /** The file in which a pack is written before it gets its name. Only one pack is written at a time. */
-    Path draft() {
-        return folder.resolve("pack.part");
+    Path draft() throws IOException {
+        return target.draft(FOLDER + "pack.part");
     }
 
     /** Returns a verified segment. Throws OBJECT_NOT_FOUND or DIGEST_MISMATCH, which name the pack. */
     Segment read(Index.Entry entry) {
-        Path file = file(entry.pack());
-        try (ZipFile zip = new ZipFile(file.toFile())) {
-            return Segment.decode(bytes(zip, name(entry.key(), entry.number())), entry.key(), entry.number());
+        String file = target + "/" + name(entry.pack());
+        try {
+            return Segment.decode(target.readEntry(name(entry.pack()), name(entry.key(), entry.number()),
+                    Segment.MAX_ENCODED_BYTES), entry.key(), entry.number());
         } catch (NoSuchFileException e) {
             throw OBJECT_NOT_FOUND.because(file + " is missing", e);
         } catch (IOException | ProblemException e) {
@@ -83,41 +110,35 @@ record Packs(Path folder) {
                 Segment.decode(bytes(zip, entry.getName()), key(entry), number(entry));
             }
         }
-        DiskFiles.createFolder(file(pack).getParent());
-        DiskFiles.replace(draft(), file(pack));
+        target.store(draft(), name(pack));
     }
 
-    /** Deletes the segments that are not needed; returns the bytes that this freed. {@code notes} gets warnings. */
-    long sweep(Need need, Consumer<String> notes) throws IOException {
-        long freed = 0;
-        for (Path group : DiskFiles.list(folder)) {
-            for (Path file : DiskFiles.list(group)) {
-                Matcher name = FILE.matcher(file.getFileName().toString());
-                try {
-                    freed += name.matches() ? sweep(UUID.fromString(name.group(1)), need) : 0;
-                } catch (ZipException | ProblemException | IllegalArgumentException e) {
-                    notes.accept(file + " is damaged, and stays as it is. Run backup --verify.");
-                }
-            }
+    /** Removes the segments that no index names from a pack; returns the freed bytes. {@code notes} gets warnings. */
+    long compact(UUID pack, Indexes indexes, Consumer<String> notes) throws IOException {
+        try {
+            return compact(pack, indexes);
+        } catch (ZipException | ProblemException | IllegalArgumentException e) {
+            notes.accept(target + "/" + name(pack) + " is damaged, and stays as it is. Run backup --verify.");
+            return 0;
+        } finally {
+            Files.deleteIfExists(draft());
         }
-        Files.deleteIfExists(draft());
-        return freed;
     }
 
-    private long sweep(UUID pack, Need need) throws IOException {
-        Path file = file(pack);
+    private long compact(UUID pack, Indexes indexes) throws IOException {
+        Path file = target.fetch(name(pack));
         long before = Files.size(file);
         List<ZipEntry> needed = new ArrayList<>();
         try (ZipFile zip = new ZipFile(file.toFile())) {
             long waste = 0;
             for (ZipEntry entry : Collections.list(zip.entries())) {
-                if (need.isNeeded(key(entry), number(entry), pack)) {
+                if (indexes.find(key(entry), number(entry), found -> found.pack().equals(pack)).isPresent()) {
                     needed.add(entry);
                 } else {
                     waste += entry.getSize();
                 }
             }
-            if (!needed.isEmpty() && waste < before / MAX_WASTE_DIVISOR) {
+            if (waste < before / MAX_WASTE_DIVISOR) {
                 return 0;
             }
             try (ZipOutputStream out = openDraft()) {
@@ -126,22 +147,12 @@ record Packs(Path folder) {
                 }
             }
         }
-        if (needed.isEmpty()) {
-            Files.delete(file);
-            return before;
-        }
         publishDraft(pack);
         return before - Files.size(file);
     }
 
     private static byte[] bytes(ZipFile zip, String name) throws IOException {
-        ZipEntry entry = zip.getEntry(name);
-        if (entry == null) {
-            throw new ZipException("no entry " + name);
-        }
-        try (InputStream in = zip.getInputStream(entry)) {
-            return in.readNBytes(Segment.MAX_ENCODED_BYTES);
-        }
+        return DiskFiles.readEntry(zip, name, Segment.MAX_ENCODED_BYTES);
     }
 
     private static String name(UUID key, int number) {

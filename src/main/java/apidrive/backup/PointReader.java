@@ -8,13 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import apidrive.backup.storage.DiskFiles;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.KeyFile;
@@ -34,33 +35,37 @@ public final class PointReader implements Closeable {
     private final Indexes indexes;
 
     /** Opens the finished point with this number, or else the newest. Throws a {@link CommandFailure}. */
-    public PointReader(Path path, Optional<Integer> number) throws IOException {
-        BackupFolder folder = BackupFolder.open(path);
-        this.packs = folder.packs();
-        this.point = folder.finishedPoint(number);
+    public PointReader(BackupTarget target, Optional<Integer> number) throws IOException {
+        RestorePoints points = new RestorePoints(target);
+        this.packs = new Packs(target);
+        this.point = points.finished(number);
         this.summary = point.summary().orElseThrow();
-        if (!Files.exists(point.dump()) || !DiskFiles.sha256(point.dump()).equals(summary.dump())) {
-            throw new CommandFailure(ExitCode.FAILED, point.dump() + " is missing or damaged. Choose another restore "
-                    + "point with --point.");
-        }
-        this.indexes = new Indexes(folder.points());
+        this.indexes = new Indexes(points.all().stream().sorted(Comparator.comparing(point::equals)).toList());
     }
 
-    /** Returns the dump. Throws a {@link CommandFailure} unless the master key in the settings opens it. */
-    public Dump dump(NodeConfig config) {
+    /** Returns the dump. Throws a {@link CommandFailure} unless it is intact, and the master key opens it. */
+    public Dump dump(NodeConfig config) throws IOException {
+        if (!point.hasIntactDump()) {
+            throw new CommandFailure(ExitCode.FAILED, point.describe(RestorePoint.DUMP) + " is missing or damaged. "
+                    + "Choose another restore point with --point.");
+        }
         Path file = config.access().masterKeyFile();
         if (Files.notExists(file)) {
             throw new CommandFailure(ExitCode.FAILED, "The master key " + file + " is missing. Name the file that you "
                     + "saved from the drive with --master-key-file.");
         }
         try {
-            Dump dump = new Dump(point.dump(), new MasterKey(new KeyFile(file)));
+            Dump dump = new Dump(point.fetch(RestorePoint.DUMP), new MasterKey(new KeyFile(file)));
             dump.schemaVersion();
             return dump;
         } catch (IOException | UncheckedIOException e) {
             throw new CommandFailure(ExitCode.FAILED, file + " does not open this restore point (" + e.getMessage()
                     + "). It needs the master key that the drive had at " + summary.time() + ".");
         }
+    }
+
+    public RestorePoint point() {
+        return point;
     }
 
     public RestorePoint.Summary summary() {

@@ -6,12 +6,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.ZipOutputStream;
-
-import apidrive.common.os.Fsync;
 
 /**
  * Writes the index of a new restore point, and the packs for its new segments. The caller adds segments in the order
@@ -22,8 +21,10 @@ final class PointWriter implements Closeable {
     private static final long PACK_BYTES = 64 << 20;  // the most that a killed run copies again
     private static final int PACK_SEGMENTS = 1_000;  // each read opens the pack, and with it the list of its entries
     private static final int MAX_WAITING = 100_000;  // entries in memory: 10 MB
+    private static final Duration CHECKPOINT = Duration.ofMinutes(5);  // how often a bucket gets the index so far
 
     private final Packs packs;
+    private final String indexName;
     private final Path indexFile;
     private final OutputStream index;
     private final List<Index.Entry> waiting = new ArrayList<>();
@@ -32,10 +33,12 @@ final class PointWriter implements Closeable {
     private long packBytes;
     private int packSegments;
     private long entries;
+    private long storedAtNanos = System.nanoTime();
 
-    PointWriter(Packs packs, Path indexFile) throws IOException {
-        this.packs = packs;
-        this.indexFile = indexFile;
+    PointWriter(RestorePoint point) throws IOException {
+        this.packs = new Packs(point.target());
+        this.indexName = point.name(RestorePoint.INDEX);
+        this.indexFile = point.target().draft(indexName);
         this.index = new BufferedOutputStream(Files.newOutputStream(indexFile));
     }
 
@@ -63,7 +66,7 @@ final class PointWriter implements Closeable {
     /** Makes everything durable; returns the number of entries. */
     long finish() throws IOException {
         flush();
-        Fsync.file(indexFile);
+        packs.target().store(indexFile, indexName);
         return entries;
     }
 
@@ -91,5 +94,9 @@ final class PointWriter implements Closeable {
         }
         waiting.clear();
         index.flush();
+        if (System.nanoTime() - storedAtNanos > CHECKPOINT.toNanos()) {
+            packs.target().store(indexFile, indexName);
+            storedAtNanos = System.nanoTime();
+        }
     }
 }

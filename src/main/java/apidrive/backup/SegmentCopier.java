@@ -27,42 +27,46 @@ final class SegmentCopier {
 
     /** What a run has added to the restore point, and the items that it could not read or that are blocked. */
     static final class Counts {
-        long bytes;
+        volatile long expectedBytes;
+        volatile long bytes;
         long copiedBytes;
         long room;  // bytes of a node's capacity
+        long items;
         long missing;
         long blocked;
+        String lastMissing;
     }
 
-    private final BackupServer server;
+    private final BackupSource source;
     private final Indexes earlier;
     private final Indexes.Filter isUsable;
     private final PointWriter writer;
     private final Console console;
-    private final Counts counts = new Counts();
+    private final Counts counts;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, Threads.named("apidrive-backup"));
     private Progress progress;
 
     /** {@code isUsable} decides whether an entry of an earlier point saves the copy. */
-    SegmentCopier(BackupServer server, Indexes earlier, Indexes.Filter isUsable, PointWriter writer, Console console) {
-        this.server = server;
+    SegmentCopier(BackupSource source, Indexes earlier, Indexes.Filter isUsable, PointWriter writer, Console console,
+            Counts counts) {
+        this.source = source;
         this.earlier = earlier;
         this.isUsable = isUsable;
         this.writer = writer;
         this.console = console;
+        this.counts = counts;
     }
 
     /** Copies all items, and names those that the drive cannot read. May be called once. */
-    Counts copy(Path catalog, long expectedBytes) throws IOException, InterruptedException {
+    void copy(Path catalog) throws IOException, InterruptedException {
         try (Stream<CatalogItem> items = BackupCatalog.read(catalog);
-             Progress shown = console.progress("backup", expectedBytes)) {
+             Progress shown = console.progress("backup", counts.expectedBytes)) {
             progress = shown;
             InOrder<Found> firstSegments = new InOrder<>(threads, THREADS, this::copyItem);
             for (CatalogItem item : (Iterable<CatalogItem>) items::iterator) {
                 firstSegments.submit(() -> find(item, 0));
             }
             firstSegments.drain();
-            return counts;
         } finally {
             threads.shutdownNow();
         }
@@ -70,6 +74,7 @@ final class SegmentCopier {
 
     /** Only the first segment tells how many there are. */
     private void copyItem(Found first) throws IOException, InterruptedException {
+        counts.items++;
         try {
             add(first);
             InOrder<Found> others = new InOrder<>(threads, THREADS, this::add);
@@ -80,13 +85,15 @@ final class SegmentCopier {
             others.drain();
             counts.room += ObjectWriter.room(first.itemBytes());
         } catch (ProblemException e) {
+            String name = source.describe(first.item());
             if (e.problem() == Problem.CHUNK_BLOCKED) {
                 counts.blocked++;
             } else {
                 counts.missing++;
+                counts.lastMissing = name;
             }
             progress.hide();
-            console.warn("not in the backup: " + server.describe(first.item()) + ": " + e.detail());
+            console.warn("not in the backup: " + name + ": " + e.detail());
         }
     }
 
@@ -96,7 +103,7 @@ final class SegmentCopier {
             return new Found(item, number, known.get().itemBytes(), known.get(), null, null);
         }
         try {
-            byte[] encoded = server.segment(item, number);
+            byte[] encoded = source.segment(item, number);
             return new Found(item, number, Segment.decode(encoded, item.key(), number).itemBytes(), null, encoded,
                     null);
         } catch (ProblemException e) {

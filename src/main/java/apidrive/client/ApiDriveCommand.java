@@ -58,7 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             EditShareCommand.class, FindCommand.class,
             AccessKeyCommand.class, StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
-            StatusCommand.class,
+            StatusCommand.class, BringBackCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
             FlagsCommand.class, DesktopCommand.class, GenerateCompletion.class, HelpCommand.class})
@@ -72,7 +72,7 @@ public final class ApiDriveCommand {
             new Group("Server", "serve", "demo", "admin-link", "migrate", "status", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
             new Group("Repair", "fsck", "sync-replicas", "directory"),
-            new Group("Backup", "backup", "restore-backup", "export"),
+            new Group("Backup", "backup", "bring-back", "restore-backup", "export"),
             new Group("Chunks and manifests (not for drive: paths)", "put", "get", "renew", "verify", "replicate"),
             new Group("Other"));
     private static final List<Group> OPTIONS = List.of(

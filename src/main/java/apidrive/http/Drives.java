@@ -25,6 +25,11 @@ public final class Drives {
         return drive(caller, rateLimit.of(request));
     }
 
+    /** Returns the drive of an administrator, for work that outlasts its request. */
+    public Drive withoutRateLimit(Caller caller) {
+        return drive(caller, new UploadLimit(chunks -> { }, () -> { }));
+    }
+
     /** Returns the caller's drive for reading and deleting; a write throws IllegalStateException. */
     public Drive withoutUploads(Caller caller) {
         return drive(caller, UploadLimit.NO_UPLOADS);

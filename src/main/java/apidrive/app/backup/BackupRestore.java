@@ -11,6 +11,8 @@ import apidrive.app.database.DirectoryLocation;
 import apidrive.app.database.NodeDatabase;
 import apidrive.backup.Console;
 import apidrive.backup.PointReader;
+import apidrive.backup.storage.BackupLocation;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -45,7 +47,8 @@ public final class BackupRestore {
      * @param isRehearsal    whether the drive of the backup still runs, so that its stores must be left alone
      * @param acceptsMissing whether to open the drive even if the backup lacks some bytes
      */
-    public record Plan(Path folder, Optional<Integer> point, int nodes, boolean isRehearsal, boolean acceptsMissing) {
+    public record Plan(BackupLocation from, Optional<Integer> point, int nodes, boolean isRehearsal,
+            boolean acceptsMissing) {
     }
 
     private final NodeConfig config;
@@ -60,7 +63,7 @@ public final class BackupRestore {
 
     /** Returns an {@link ExitCode}. */
     public int run() throws IOException, InterruptedException {
-        try (PointReader point = new PointReader(plan.folder(), plan.point())) {
+        try (BackupTarget backup = plan.from().open(); PointReader point = new PointReader(backup, plan.point())) {
             Dump dump = point.dump(config);
             requireSlots(point.summary().slots());
             try (NodeDatabase node = NodeDatabase.joinOrCreate(config)) {
@@ -164,6 +167,7 @@ public final class BackupRestore {
         console.print("The drive is restored as of " + point.summary().time()
                 + (missing.isEmpty() ? "." : ", without the bytes of " + missing.size() + " files or objects.")
                 + (plan.nodes() == 1 ? " Start the node with the same settings." : ""));
+        console.print("A restored drive makes no backups until you turn on their schedule on the admin page.");
         return missing.isEmpty() ? ExitCode.DONE : ExitCode.COPIES_MISSING;
     }
 }

@@ -18,6 +18,8 @@ import apidrive.app.database.NodeDatabase;
 import apidrive.app.postgres.DirectoryCopy;
 import apidrive.backup.Console;
 import apidrive.backup.PointReader;
+import apidrive.backup.storage.BackupLocation;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -57,9 +59,9 @@ public final class Export {
     }
 
     /** Exports from a restore point, whose dump it loads into a temporary PostgreSQL; returns whether all is there. */
-    public boolean fromBackup(Path folder, Optional<Integer> number) throws IOException {
+    public boolean fromBackup(BackupLocation from, Optional<Integer> number) throws IOException {
         Path temporary = TemporaryFiles.createFolder();
-        try (PointReader point = new PointReader(folder, number)) {
+        try (BackupTarget backup = from.open(); PointReader point = new PointReader(backup, number)) {
             Dump dump = point.dump(config);
             try (NodeDatabase scratch = NodeDatabase.joinOrCreate(embeddedIn(temporary))) {
                 String runner = Migrations.roleOf(new Database(scratch.runner()));

@@ -1,7 +1,6 @@
 package apidrive.app.launch;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -9,6 +8,8 @@ import java.util.stream.Stream;
 import apidrive.app.AdminAccess;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.NodeQuery;
@@ -22,16 +23,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
-/** {@code backup}: adds a restore point to a folder, or lists or drops restore points. */
+/** {@code backup}: adds a restore point to a folder or bucket, or lists or drops restore points. */
 @Command(name = "backup", mixinStandardHelpOptions = true, description = {
-    "Backs up a whole running drive into a folder. Each run adds a restore point, and copies only what is new.",
+    "Backs up a running drive into a folder or bucket. Each run adds a restore point, and copies only what is new.",
     "Name any full node with --server, as an administrator. Without --server, the command needs the settings of a "
             + "node on this machine (see serve --help), such as --data and --url.",
     "The backup does not contain the master key, and cannot be restored without it.",
     "Exit code 0: the backup is complete; 3: it is not, run the same command again."})
 final class BackupCommand extends NodeCommand {
-    @Parameters(paramLabel = "FOLDER", description = "A new or empty folder, or one with earlier backups.")
-    private Path folder;
+    @Parameters(paramLabel = "BACKUP", description = BackupLocation.HELP + " It is empty, or has earlier backups.")
+    private String backup;
 
     @Mixin
     private ServerOptions server;
@@ -56,15 +57,17 @@ final class BackupCommand extends NodeCommand {
                 .filter(isChosen -> isChosen).count() > 1) {
             throw new CommandFailure(ExitCode.USAGE, "--list and --drop stand alone, and --keep is at least 1");
         }
-        Backups backups = new Backups(folder, console);
-        if (lists) {
-            backups.list();
-        } else if (!dropped.isEmpty()) {
-            backups.drop(dropped);
-        } else if (!backups.add(node(), verifies)) {
-            return ExitCode.INCOMPLETE;
-        } else if (keep != null) {
-            backups.keepNewest(keep);
+        try (BackupTarget target = BackupLocation.ofArgument(backup).open()) {
+            Backups backups = new Backups(target, console);
+            if (lists) {
+                backups.list();
+            } else if (!dropped.isEmpty()) {
+                backups.drop(dropped);
+            } else if (!backups.add(node(), verifies)) {
+                return ExitCode.INCOMPLETE;
+            } else if (keep != null) {
+                backups.keepNewest(keep);
+            }
         }
         return ExitCode.DONE;
     }

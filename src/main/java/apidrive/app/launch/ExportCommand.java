@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import apidrive.app.backup.Export;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
@@ -28,8 +29,8 @@ final class ExportCommand extends NodeCommand {
     @Parameters(index = "1", paramLabel = "FOLDER", description = "Where to write. No file there is ever replaced.")
     private Path target;
 
-    @Option(names = "--backup", paramLabel = "FOLDER", description = "The folder that backup wrote.")
-    private Path backup;
+    @Option(names = "--backup", paramLabel = "BACKUP", description = BackupLocation.HELP)
+    private String backup;
 
     @Option(names = "--point", paramLabel = "POINT",
             description = "A restore point from backup --list. Default: the newest.")
@@ -45,8 +46,8 @@ final class ExportCommand extends NodeCommand {
             throw new CommandFailure(ExitCode.USAGE, "--point needs --backup, and --node excludes it");
         }
         Export export = new Export(ConfigReader.ofProcess(), space, target, console);
-        boolean isComplete =
-                backup == null ? export.fromDatabases(nodes) : export.fromBackup(backup, Optional.ofNullable(point));
+        boolean isComplete = backup == null ? export.fromDatabases(nodes)
+                : export.fromBackup(BackupLocation.ofArgument(backup), Optional.ofNullable(point));
         return isComplete ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 }

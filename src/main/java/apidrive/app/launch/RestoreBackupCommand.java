@@ -1,11 +1,11 @@
 package apidrive.app.launch;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 
 import apidrive.app.backup.BackupRestore;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
     "The drive serves no file until the restore has ended.",
     "Exit code 0: all is restored; 3: run the same command again; 4: the drive is open, but lacks the named files."})
 final class RestoreBackupCommand extends NodeCommand {
-    @Parameters(paramLabel = "FOLDER", description = "The folder that backup wrote. It may be read-only.")
-    private Path folder;
+    @Parameters(paramLabel = "BACKUP", description = BackupLocation.HELP + " It may be read-only.")
+    private String backup;
 
     @Option(names = "--point", paramLabel = "POINT",
             description = "A restore point from backup --list. Default: the newest.")
@@ -43,8 +43,7 @@ final class RestoreBackupCommand extends NodeCommand {
         if (nodes < 1) {
             throw new CommandFailure(ExitCode.USAGE, "--nodes is at least 1");
         }
-        return new BackupRestore(ConfigReader.ofProcess(),
-                new BackupRestore.Plan(folder, Optional.ofNullable(point), nodes, isRehearsal, acceptsMissing),
-                console).run();
+        return new BackupRestore(ConfigReader.ofProcess(), new BackupRestore.Plan(BackupLocation.ofArgument(backup),
+                Optional.ofNullable(point), nodes, isRehearsal, acceptsMissing), console).run();
     }
 }

@@ -1,6 +1,7 @@
 package apidrive.backup.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,6 +11,9 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 import apidrive.common.os.Fsync;
 import apidrive.common.wire.Digest;
@@ -26,9 +30,10 @@ public final class DiskFiles {
         Fsync.folder(target.toAbsolutePath().getParent());
     }
 
-    /** Creates a folder durably, unless it exists. Its parent must exist. */
+    /** Creates a folder and its parents durably, unless it exists. */
     public static Path createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
+            createFolder(folder.toAbsolutePath().getParent());
             Files.createDirectory(folder);
             Fsync.folder(folder.toAbsolutePath().getParent());
         }
@@ -53,6 +58,17 @@ public final class DiskFiles {
             }
         }
         Files.deleteIfExists(path);
+    }
+
+    /** Returns at most {@code maxBytes} of an entry. Throws ZipException if there is none. */
+    public static byte[] readEntry(ZipFile zip, String name, int maxBytes) throws IOException {
+        ZipEntry entry = zip.getEntry(name);
+        if (entry == null) {
+            throw new ZipException("no entry " + name);
+        }
+        try (InputStream in = zip.getInputStream(entry)) {
+            return in.readNBytes(maxBytes);
+        }
     }
 
     public static Digest sha256(Path file) throws IOException {

@@ -204,6 +204,11 @@ public record ServerUrl(URI base) {
         return at("/api/admin/backup/" + path);
     }
 
+    /** {@code rest} is empty, or an encoded path that begins with a slash. */
+    public URI restorePoints(String rest) {
+        return at("/api/admin/restore-points" + rest);
+    }
+
     /** The route that returns the settings of the server's network. */
     URI network() {
         return at(API + "/network");

@@ -73,7 +73,7 @@ public final class ConfigReader {
         NodeConfig config = new NodeConfig(data, serve, url, publicUrl, values.label(ZONE), postgres, directory,
                 chunks, objects(), protocols.protocols(List.of(url, publicUrl), port), protocols.hifadhi(url, port),
                 access(data), clients(), stores.members(url), network(data, slots), stores.clouds(),
-                values.flag(UNCONFINED_CONVERTERS), settings);
+                values.flag(UNCONFINED_CONVERTERS), values.list(BACKUP_FOLDERS), settings);
         values.requireValid();
         return config;
     }

@@ -20,7 +20,7 @@ import java.util.Set;
 public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String zone, Postgres postgres,
         Directory directory, Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access,
         Clients clients, DesktopConfig members, Network network, CloudConfig clouds,
-        boolean allowsUnconfinedConverters, Settings settings) {
+        boolean allowsUnconfinedConverters, List<String> backupFolders, Settings settings) {
     /** The HTTP server of the {@code serve} command. Port 0 selects a free port. Members get {@code tls} too. */
     public record Serve(String host, int port, Optional<TlsFiles> tls, Optional<Path> accessLog) {
         public String scheme() {

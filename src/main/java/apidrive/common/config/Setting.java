@@ -76,6 +76,8 @@ public enum Setting {
     HEAL_DELAY("10m", "How long a node may be unreachable before others replace its copies, 1s to 7d"),
     REPAIR_RATE("32MiB",
             "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises"),
+    BACKUP_FOLDERS("", "Folders of this machine, comma-separated, that administrators may choose for scheduled "
+            + "backups; empty: only buckets"),
     RESTORE_WINDOW("2d", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
             + "restored, 0s to 366d; shorter when less than 5 % of the slots are free"),
 

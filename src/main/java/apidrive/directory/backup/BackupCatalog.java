@@ -23,7 +23,7 @@ import apidrive.common.wire.Digest;
  * and unfinished uploads. The list is a file, because it can be larger than the memory.
  */
 public final class BackupCatalog {
-    private static final Duration MAX_SORT = Duration.ofHours(1);  // no row arrives meanwhile
+    static final Duration MAX_SORT = Duration.ofHours(1);  // no row arrives meanwhile
     private static final int FETCH_ROWS = 1_000;
     /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
     private static final String ITEMS = """

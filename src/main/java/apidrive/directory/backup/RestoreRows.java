@@ -29,6 +29,9 @@ public final class RestoreRows {
     private static final String DELETE_STORES = "DELETE FROM directory.store WHERE kind = 'server' OR ?";
     private static final String DELETE_POLICIES = "DELETE FROM directory.storage_policy WHERE location <> 'servers'";
     private static final String DELETE_WEBHOOKS = "DELETE FROM directory.webhook";
+    /** The drive of the backup may still run, and the points of its copy would displace its own. */
+    private static final String END_SCHEDULE =
+            "UPDATE directory.backup_plan SET maker = 'command' WHERE maker = 'schedule'";
     private static final String SKIP_CHECKS = "DELETE FROM directory.revived_pin WHERE pin <> ALL (?)";
     /** The chunks of a content that had moved to pieces come back, under the pin that was released for them. */
     private static final String CANCEL_RELEASES = """
@@ -88,6 +91,7 @@ public final class RestoreRows {
                 Sql.run(connection, DELETE_POLICIES);
                 Sql.run(connection, DELETE_WEBHOOKS);
             }
+            Sql.run(connection, END_SCHEDULE);
             Sql.run(connection, SKIP_CHECKS, kept);
         });
     }

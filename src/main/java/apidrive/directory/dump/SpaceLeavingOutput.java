@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Writes a file, but throws NO_FREE_SLOT before it fills its disk, which PostgreSQL may need. For one thread. */
-final class SpaceLeavingOutput extends FilterOutputStream {
+public final class SpaceLeavingOutput extends FilterOutputStream {
     private static final long FREE_BYTES = 24 << 20;  // more than a new file of the write-ahead log
     private static final long STEP_BYTES = 1 << 20;
 
     private final Path file;
     private long uncheckedBytes;
 
-    SpaceLeavingOutput(Path file) throws IOException {
+    public SpaceLeavingOutput(Path file) throws IOException {
         super(Files.newOutputStream(file));
         this.file = file;
     }

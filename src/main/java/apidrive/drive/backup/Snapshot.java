@@ -19,12 +19,14 @@ import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.backup.BackupCatalog;
+import apidrive.directory.backup.FileIndex;
+import apidrive.directory.backup.FileIndexWriter;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.secret.MasterKey;
 
 /**
- * The directory at one moment. A node sends it as a ZIP archive of three entries: this record, the encrypted
- * {@link Dump}, and the {@link BackupCatalog} from the same transaction.
+ * The directory at one moment. A node sends it as a ZIP archive of four entries: this record, the encrypted
+ * {@link Dump}, and the {@link BackupCatalog} and {@link FileIndex} from the same transaction.
  *
  * @param directory the id of the directory
  * @param bytes     about how many bytes the items of the catalog have
@@ -32,50 +34,53 @@ import apidrive.directory.secret.MasterKey;
 public record Snapshot(String directory, Instant time, long bytes) {
     /** The version of this archive, of segments and of restore points, which change together. */
     public static final int FORMAT = 1;
+    public static final String DUMP = "directory.dump";
+    public static final String CATALOG = "catalog";
+    public static final String FILE_INDEX = "files.zip";
 
     private static final String SUMMARY = "summary.json";
-    private static final String DUMP = "directory.dump";
-    private static final String CATALOG = "catalog";
+    private static final List<String> FILES = List.of(DUMP, CATALOG, FILE_INDEX);
     private static final int MAX_SUMMARY_BYTES = 1_024;
 
     /** Writes the archive. It passes through temporary files, so that a slow client keeps no transaction open. */
     public static void write(Database directory, MasterKey masterKey, OutputStream out) throws IOException {
         Path folder = TemporaryFiles.createFolder();
-        Path dump = folder.resolve(DUMP);
-        Path catalog = folder.resolve(CATALOG);
         try {
             Document summary = directory.inTransaction(connection -> {
                 Dump.beginSnapshot(connection);
-                Dump.Summary dumped = new Dump(dump, masterKey).write(connection);
+                Dump.Summary dumped = new Dump(folder.resolve(DUMP), masterKey).write(connection);
+                FileIndexWriter.write(connection, folder.resolve(FILE_INDEX), masterKey);
                 return new Document().with("Format", FORMAT).with("Directory", dumped.directory().toString())
                         .with("Time", dumped.at().truncatedTo(ChronoUnit.SECONDS).toString())
-                        .with("Bytes", BackupCatalog.write(connection, catalog));
+                        .with("Bytes", BackupCatalog.write(connection, folder.resolve(CATALOG)));
             });
             ZipOutputStream zip = new ZipOutputStream(out);
             zip.setLevel(Deflater.NO_COMPRESSION);
             zip.putNextEntry(new ZipEntry(SUMMARY));
             zip.write(Format.JSON.write(summary));
-            for (Path file : List.of(dump, catalog)) {
-                zip.putNextEntry(new ZipEntry(file.getFileName().toString()));
-                Files.copy(file, zip);
+            for (String name : FILES) {
+                zip.putNextEntry(new ZipEntry(name));
+                Files.copy(folder.resolve(name), zip);
             }
             zip.finish();
         } finally {
-            Files.deleteIfExists(dump);
-            Files.deleteIfExists(catalog);
+            for (String name : FILES) {
+                Files.deleteIfExists(folder.resolve(name));
+            }
             Files.delete(folder);
         }
     }
 
-    /** Extracts the dump and the catalog. Throws IOException if the archive is cut short or fails its checksums. */
-    public static Snapshot unpack(Path archive, Path dump, Path catalog) throws IOException {
+    /** Extracts the files into a folder. Throws IOException if the archive is cut short or fails its checksums. */
+    public static Snapshot unpack(Path archive, Path folder) throws IOException {
         try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
             Document summary = Format.JSON.readDocument(next(zip, SUMMARY).readNBytes(MAX_SUMMARY_BYTES));
             if (summary.number("Format").orElse(0) != FORMAT) {
                 throw new IOException("the server writes backups in another format; use the server's build");
             }
-            Files.copy(next(zip, DUMP), dump);
-            Files.copy(next(zip, CATALOG), catalog);
+            for (String name : FILES) {
+                Files.copy(next(zip, name), folder.resolve(name));
+            }
             return new Snapshot(summary.text("Directory").orElseThrow(),
                     Instant.parse(summary.text("Time").orElseThrow()), summary.number("Bytes").orElseThrow());
         }
@@ -84,7 +89,7 @@ public record Snapshot(String directory, Instant time, long bytes) {
     private static InputStream next(ZipInputStream zip, String name) throws IOException {
         ZipEntry entry = zip.getNextEntry();
         if (entry == null || !entry.getName().equals(name)) {
-            throw new IOException("the server's snapshot lacks " + name);
+            throw new IOException("the server's snapshot lacks " + name + "; use the server's build");
         }
         return zip;
     }

@@ -59,6 +59,8 @@ public final class RouteTable {
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin    none     no-store directory
         /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory backup
+        /api/admin/backup-plan/*                    jax-rs    admin    admin    none     no-store directory
+        /api/admin/restore-points/*                 jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
         /api/admin/objects/*                        jax-rs    admin    admin    none     no-store directory

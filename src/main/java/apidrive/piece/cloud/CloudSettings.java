@@ -39,9 +39,9 @@ public record CloudSettings(StoreKind kind, Function<String, Optional<String>> v
     public StoreAddress newAddress() {
         Map<String, String> settings = new HashMap<>();
         if (kind == StoreKind.S3) {
-            settings.put(S3Store.URL, url(S3Store.URL));
-            settings.put(S3Store.REGION, optional(S3Store.REGION, NAME).orElse(DEFAULT_REGION));
-            optional(S3Store.BUCKET, NAME).ifPresent(bucket -> settings.put(S3Store.BUCKET, bucket));
+            settings.put(S3Client.URL, url(S3Client.URL));
+            settings.put(S3Client.REGION, optional(S3Client.REGION, NAME).orElse(DEFAULT_REGION));
+            optional(S3Client.BUCKET, NAME).ifPresent(bucket -> settings.put(S3Client.BUCKET, bucket));
         } else {
             settings.put(WebDavStore.URL, url(WebDavStore.URL));
         }
@@ -50,8 +50,8 @@ public record CloudSettings(StoreKind kind, Function<String, Optional<String>> v
 
     public Map<String, String> secrets() {
         return kind == StoreKind.S3
-                ? Map.of(S3Store.ACCESS_KEY, required(S3Store.ACCESS_KEY, ACCESS_KEY),
-                        S3Store.SECRET_KEY, required(S3Store.SECRET_KEY, SECRET))
+                ? Map.of(S3Client.ACCESS_KEY, required(S3Client.ACCESS_KEY, ACCESS_KEY),
+                        S3Client.SECRET_KEY, required(S3Client.SECRET_KEY, SECRET))
                 : Map.of(WebDavStore.USER, required(WebDavStore.USER, USER),
                         WebDavStore.PASSWORD, required(WebDavStore.PASSWORD, SECRET));
     }

@@ -44,6 +44,7 @@ class RecentSignInTest {
             POST   admin/accounts/bob/invitation     {"Email":"thief@example.org"}
             PUT    admin/second-factor               {"RequiredFor":"nobody"}
             DELETE admin/second-factor/bob           {}
+            PUT    admin/backup-plan                 {"Maker":"dba"}
             PUT    admin/ldap                        {}
             POST   admin/ldap/test                   {}
             PUT    admin/oidc                        {}

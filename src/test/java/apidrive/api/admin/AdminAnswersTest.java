@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import java.util.logging.StreamHandler;
 import java.util.zip.ZipInputStream;
 
 import apidrive.app.TestNode;
+import apidrive.backup.TestBackups;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
@@ -51,12 +53,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.util.DefaultLocale;
 
 /** The responses of {@code /api/admin} match the OpenAPI document; the client validates each. */
 class AdminAnswersTest {
     private static final int MAX_STREAMS = 16;
     private static TestNode node;
+    @TempDir
+    private static Path backups;
     private static Announcement dead;
     private TestClient admin;
 
@@ -68,7 +73,8 @@ class AdminAnswersTest {
         new PeerTable(new Database(database.runner()))
                 .save("default", List.of(new Member(dead, ObservedState.DEAD, Duration.ZERO,
                 Optional.empty(), Optional.empty(), false)), List.of());
-        node = TestNode.start(database, Map.of("allow-private-peers", "true", "open-network", "false"));
+        node = TestNode.start(database, Map.of("allow-private-peers", "true", "open-network", "false",
+                "backup-folders", backups.toString()));
     }
 
     @AfterAll
@@ -261,6 +267,16 @@ class AdminAnswersTest {
             done(done, admin.get("backup/names/" + CatalogItem.parse(item).pin()));
         }
         done(done, admin.delete(hold));
+        done(done, admin.json("POST", "backup/results", "Failure", "The disk is full."));
+        done(done, admin.json("PUT", "backup-plan", "Maker", "schedule", "Target", TestBackups.folder(backups)));
+        TestBackups.awaitBackup(admin);
+        done(done, admin.post("backup-plan/runs"));
+        TestBackups.awaitBackup(admin);
+        done(done, admin.get("backup-plan"));
+        done(done, admin.get("restore-points"));
+        done(done, admin.get("restore-points/1/files?path=public/"));
+        done(done, admin.json("POST", "restore-points/1/restores", "Path", "sos/", "Into", "public/"));
+        done(done, admin.get("restore-points/restores"));
     }
 
     private static Reply done(Set<String> operations, Reply answer) {

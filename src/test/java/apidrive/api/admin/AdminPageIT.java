@@ -32,8 +32,8 @@ import org.openqa.selenium.WebElement;
 
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {
-    private static final List<String> VIEWS = List.of("overview", "people", "files", "shares", "servers", "activity",
-            "settings", "diagnostics");
+    private static final List<String> VIEWS = List.of("overview", "people", "files", "shares", "servers", "backups",
+            "activity", "settings", "diagnostics");
     private static final int CHUNKS = 70;
 
     @TempDir

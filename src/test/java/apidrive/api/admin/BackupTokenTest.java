@@ -13,6 +13,8 @@ import java.util.Map;
 import apidrive.app.TestNode;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.testing.TestAdmin;
@@ -46,9 +48,12 @@ class BackupTokenTest {
         String name = "/api/admin/backup/names/"
                 + node.directory().texts("SELECT content FROM directory.content").get(0);
 
-        assertThat(new Backups(folder, new Console(silent, silent, true))
-                .add(new NodeQuery(ServerUrl.parse(node.uri("").toString()), token), false)).isTrue();
+        try (BackupTarget target = BackupLocation.of(folder).open()) {
+            assertThat(new Backups(target, new Console(silent, silent, true))
+                    .add(new NodeQuery(ServerUrl.parse(node.uri("").toString()), token), false)).isTrue();
+        }
 
+        assertThat(admin.read("/api/admin/backup-plan")).contains(folder.toString());
         assertThat(admin.read(name)).contains("plans");
         assertThat(TestClient.of(node).bearer(token).get(name).document().text("Name")).hasValue("");
         assertThat(admin.read("/api/admin/tokens")).contains("backup-token");
@@ -69,7 +74,7 @@ class BackupTokenTest {
         }
         assertThat(TestAdmin.signIn(TestAdmin.adminApi(node), token).status()).isEqualTo(401);
         assertThat(TestClient.of(node).bearer(token).status("GET", "/api/admin/backup/../tokens")).isIn(400, 401, 404);
-        assertThat(TestClient.of(node).bearer(token).status("GET", "/api/admin/backup-plan")).isIn(401, 404);
+        assertThat(TestClient.of(node).bearer(token).status("GET", "/api/admin/backup-plan")).isEqualTo(401);
         node.directory().execute("DELETE FROM directory.sign_in_failure");
     }
 

@@ -34,6 +34,7 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.app.launch.WarProcess;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
@@ -106,7 +107,7 @@ class BackupIT {
         CompletableFuture<Void> load = CompletableFuture.runAsync(() -> writeAndDelete(isLoaded));
         await().until(() -> ACKNOWLEDGED.size() > 2);
         writtenBefore = List.copyOf(ACKNOWLEDGED);
-        runDocumented(DocumentedCommands.blocks("backup.md").get(0));
+        runDocumented(DocumentedCommands.blocks("backup-command.md").get(0));
         isLoaded.set(false);
         load.join();
         IntStream.range(0, network.size()).forEach(network::stop);
@@ -119,7 +120,7 @@ class BackupIT {
 
     @Test
     void the_documented_restore_brings_everything_back_on_one_node() throws Exception {
-        runDocumented(DocumentedCommands.blocks("backup.md").get(1));
+        runDocumented(DocumentedCommands.blocks("restore-backup.md").get(0));
 
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
                 shared.resolve("data").toString())) {
@@ -201,7 +202,7 @@ class BackupIT {
 
     @Test
     void the_documented_export_writes_a_space_from_the_backup() throws Exception {
-        runDocumented(DocumentedCommands.blocks("backup.md").get(3));
+        runDocumented(DocumentedCommands.blocks("export.md").get(0));
 
         assertExported("ada", shared.resolve("ada-files"));
         assertThat(shared.resolve("ada-files/trashed")).doesNotExist();
@@ -330,7 +331,8 @@ class BackupIT {
     }
 
     private int restore(NodeConfig config, Path from, int nodes) throws Exception {
-        return new BackupRestore(config, new BackupRestore.Plan(from, Optional.empty(), nodes, false, false), console)
+        return new BackupRestore(config,
+                new BackupRestore.Plan(BackupLocation.of(from), Optional.empty(), nodes, false, false), console)
                 .run();
     }
 

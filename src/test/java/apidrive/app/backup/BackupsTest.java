@@ -24,6 +24,8 @@ import java.util.zip.ZipFile;
 import apidrive.app.TestNode;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.http.NodeQuery;
@@ -35,6 +37,7 @@ import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,7 @@ class BackupsTest {
 
     @TempDir
     private Path folder;
+    private BackupTarget backup;
     private Backups backups;
 
     @BeforeAll
@@ -67,9 +71,15 @@ class BackupsTest {
     }
 
     @BeforeEach
-    void storeOneFile() {
-        backups = new Backups(folder, console);
+    void storeOneFile() throws IOException {
+        backup = BackupLocation.of(folder).open();
+        backups = new Backups(backup, console);
         admin.put(FILES + "public/file", random(1_000)).ok();
+    }
+
+    @AfterEach
+    void unlock() throws IOException {
+        backup.close();
     }
 
     @Test

@@ -38,6 +38,7 @@ class KeyReplacementIT {
     private static final String SECRETS = """
             SELECT encrypted_key FROM directory.identity UNION ALL SELECT secret FROM directory.share
              UNION ALL SELECT secret FROM directory.second_factor
+             UNION ALL SELECT secret_key FROM directory.backup_plan
              UNION ALL SELECT encrypted_secret FROM directory.credential WHERE encrypted_secret IS NOT NULL""";
 
     @TempDir
@@ -52,6 +53,7 @@ class KeyReplacementIT {
             ada.put(FILES + "shared", "text").is(201);
             ada.ok("POST", "/api/drive/shares", "Space", "ada", "Path", "shared");
             ada.ok("POST", "/api/drive/account/credentials", "Name", "backup", "Kind", "access-key");
+            admin.ok("PUT", "backup-plan", "Maker", "dba");
             TestFactor.setUp(a, ada);
             admin.post("master-key/saved").is(204);
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":true");
@@ -74,7 +76,7 @@ class KeyReplacementIT {
 
             MasterKey master = NodeKeys.read(config("a", a)).master().orElseThrow();
             assertThat(master.ring().all()).hasSize(1);
-            assertThat(a.directory().texts(SECRETS)).hasSize(4).allMatch(secret -> master.decrypt(secret).isPresent());
+            assertThat(a.directory().texts(SECRETS)).hasSize(5).allMatch(secret -> master.decrypt(secret).isPresent());
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":false");
             assertThatThrownBy(new KeyReplacement(config("c", a), List.of())::status).as("the old network key")
                     .hasMessageContaining("No server with these keys");

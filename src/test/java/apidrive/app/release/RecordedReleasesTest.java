@@ -17,6 +17,7 @@ import java.util.Properties;
 import apidrive.app.TestNode;
 import apidrive.app.backup.BackupRestore;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
@@ -61,7 +62,8 @@ class RecordedReleasesTest {
         NodeConfig config = ConfigReader.read(Settings.of(new Properties(), Map.of("APIDRIVE_DATA", folder.toString(),
                 "APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
                 "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER)));
-        BackupRestore.Plan plan = new BackupRestore.Plan(release.backup(), Optional.empty(), 1, false, false);
+        BackupRestore.Plan plan =
+                new BackupRestore.Plan(BackupLocation.of(release.backup()), Optional.empty(), 1, false, false);
         PrintWriter out = new PrintWriter(System.out);
 
         assertThat(new BackupRestore(config, plan, new Console(out, out, true)).run()).isEqualTo(ExitCode.DONE);

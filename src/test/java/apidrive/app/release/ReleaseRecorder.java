@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 import apidrive.app.TestNode;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.storage.BackupLocation;
+import apidrive.backup.storage.BackupTarget;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.config.KeyFile;
@@ -71,7 +73,9 @@ public final class ReleaseRecorder {
         drive.remember("url", drive.node().uri("").toString());
         PrintWriter out = new PrintWriter(System.out);
         NodeQuery server = new NodeQuery(ServerUrl.parse(drive.recall("url")), drive.recall("admin-token"));
-        assertThat(new Backups(release.backup(), new Console(out, out, true)).add(server, false)).isTrue();
+        try (BackupTarget target = BackupLocation.of(release.backup()).open()) {
+            assertThat(new Backups(target, new Console(out, out, true)).add(server, false)).isTrue();
+        }
 
         Map<String, String> tables = PlainDump.entries(release.backup().resolve("points/1/directory.dump"),
                 new MasterKey(new KeyFile(release.masterKey())));

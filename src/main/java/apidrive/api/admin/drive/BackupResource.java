@@ -1,5 +1,6 @@
 package apidrive.api.admin.drive;
 
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -8,13 +9,16 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.DeletionPause;
+import apidrive.common.name.Printable;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Contents;
 import apidrive.directory.account.Audit;
+import apidrive.directory.backup.BackupStatus;
 import apidrive.directory.backup.CatalogItem;
+import apidrive.directory.backup.GoodBackup;
 import apidrive.directory.secret.MasterKey;
 import apidrive.drive.backup.SegmentReader;
 import apidrive.drive.backup.Snapshot;
@@ -23,6 +27,7 @@ import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import com.google.common.io.CountingOutputStream;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -37,7 +42,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 @Path("/api/admin/backup")
 public final class BackupResource {
     /** The command renews its hold every minute. This is how long a killed one holds back releases. */
-    private static final Duration LEASE = Duration.ofMinutes(10);
+    public static final Duration LEASE = Duration.ofMinutes(10);
 
     private final Database directory;
     private final Supplier<MasterKey> masterKey;
@@ -71,6 +76,19 @@ public final class BackupResource {
     @Path("holds/{id}")
     public void end(@PathParam("id") String id) {
         pause.end(Fields.id(id));
+    }
+
+    /** Records the result of a run of the command: a good restore point, or a failure. */
+    @POST
+    @Path("results")
+    @Consumes(Format.JSON_TYPE)
+    public void report(Document body) {
+        Fields fields = new Fields(body).only("Failure", "Point", "Time", "Location");
+        BackupStatus status = new BackupStatus(directory);
+        fields.text("Failure").map(Printable::of).ifPresentOrElse(status::recordFailure, () -> status.recordSuccess(
+                new GoodBackup(fields.number("Point", 1, Integer.MAX_VALUE)
+                        .orElseThrow(() -> MALFORMED.because("Point is missing")).intValue(),
+                        Fields.time("Time", fields.required("Time")), Printable.of(fields.required("Location")))));
     }
 
     /** Returns a {@link Snapshot}. */
