@@ -128,10 +128,11 @@ class BucketBackupIT {
     }
 
     /** Each call needs a new pack, and makes the one before needless. */
-    private static boolean backUpAndPrune(BackupTarget target) throws Exception {
+    private boolean backUpAndPrune(BackupTarget target) throws Exception {
         admin.delete(FILES + "public/changing");
         admin.put(FILES + "public/changing", UUID.randomUUID().toString()).ok();
         boolean isComplete = new Backups(target, SILENT).add(server, false);
+        assertAllPointsAreWhole();
         new Backups(target, SILENT).keepNewest(1);
         return isComplete;
     }
