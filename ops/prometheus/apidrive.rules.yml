@@ -85,7 +85,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The last backup has failed, or there has been none for two days"
-          action: "Open Settings, Backups on the admin page: it shows why the last run failed, or lets you set up backups."
+          action: "Open Backups on the admin page: it shows why the last run failed, or lets you set up backups."
 
       # A desktop member may sleep overnight, and repair waits 12 hours for it.
       - alert: ApiDrivePiecesMissing

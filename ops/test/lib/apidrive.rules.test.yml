@@ -466,7 +466,7 @@ tests:
           - exp_labels: {job: apidrive, check: backup, problem: no good backup, severity: ticket}
             exp_annotations:
               summary: "The last backup has failed, or there has been none for two days"
-              action: "Open Settings, Backups on the admin page: it shows why the last run failed, or lets you set up backups."
+              action: "Open Backups on the admin page: it shows why the last run failed, or lets you set up backups."
       - eval_time: 1450m
         alertname: ApiDrivePiecesMissing
         exp_alerts:

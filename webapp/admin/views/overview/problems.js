@@ -78,6 +78,7 @@ function actionsOf({ here, repair, servers = [] }, tools) {
     requests: [['Show requests', '#diagnostics/requests']],
     membership: [here && here.State !== 'active' ? activate : SERVERS],
     database: [['Show database', '#diagnostics/database']],
+    backup: [['Show backups', '#backups']],
     mail: [['Test e-mail', '#settings/mail']],
     ldap: [['Show LDAP', '#settings/ldap']],
   };

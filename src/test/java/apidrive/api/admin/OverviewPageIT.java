@@ -36,6 +36,7 @@ class OverviewPageIT {
         browser = new AdminBrowser(folder);
         node = TestNode.startDurable(Map.of("slots", "1000"));
         admin = adminSession(node);
+        admin.ok("PUT", "backup-plan", "Maker", "dba");
         mara = invite(administrator(node), "mara");
         assertThat(mara.write(FILES + "mara/Holiday/plan.txt", "x".repeat(950))).isEqualTo(201);
         browser.signIn(node);

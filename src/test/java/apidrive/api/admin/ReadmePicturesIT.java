@@ -51,6 +51,7 @@ class ReadmePicturesIT {
             TestClient admin = TestAdmin.adminSession(berlin);
             addFiles(TestClient.of(berlin).bearer(TestAdmin.createToken(admin, "token")));
             admin.post("master-key/saved").is(204);
+            admin.ok("PUT", "backup-plan", "Maker", "dba");
 
             browser.size(1100, 720);
             browser.clearLogsAndOpen(berlin.uri("/drive/"));
