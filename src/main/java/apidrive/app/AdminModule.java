@@ -176,7 +176,7 @@ final class AdminModule implements AutoCloseable {
         return List.of(
                 new NodeAdminResource(identity, startedAt, config, storage.local().service(), table,
                         storage.network().membership()),
-                new StorageResource(inline, database, storage.objects().pins(), connection, disk),
+                new StorageResource(inline, storage.objects().pins(), connection, disk),
                 new HistoryResource(history),
                 new JobResource(jobs, connection, lock, this::url, audit),
                 new DirectoryResource(connection, directoryStatus, lock, safety),

@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.api.admin.drive.StoreProblemsResource;
 import apidrive.api.storage.SharedStoreResource;
 import apidrive.api.storage.SpaceStorageResource;
 import apidrive.cluster.replication.replica.ClusterView;
@@ -72,8 +71,7 @@ final class PieceModule implements AutoCloseable {
         this.check = new PieceCheck(new ServerStripes(database), tables.pieces(), stripes);
         this.directoryConnection = context.directory().connection();
         this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
-                new SharedStoreResource(access.authenticator(), rows, verification),
-                new StoreProblemsResource(problems));
+                new SharedStoreResource(access.authenticator(), rows, verification));
         lockedJobs(context, storage, stores).forEach(job -> jobs.add(context.jobLock().guard(job)));
         jobs.add(problems);  // it only reads, and every full node shows its figures
     }

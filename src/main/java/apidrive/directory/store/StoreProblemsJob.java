@@ -13,7 +13,6 @@ import apidrive.common.health.LatestCheck;
 import apidrive.common.health.Topic;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.Phrases;
 
@@ -27,7 +26,7 @@ public final class StoreProblemsJob implements Job {
     private static final int NAMED_STORES = 3;
     /** A server without pieces is left out: the network reports that it is down. */
     private static final String FAILING = """
-            SELECT store.name, kind, space.name, failing_since, error
+            SELECT store.name, space.name, error
               FROM directory.store LEFT JOIN directory.space USING (space)
              WHERE failing_since IS NOT NULL
                AND (kind <> 'server' AND NOT is_draining
@@ -38,9 +37,9 @@ public final class StoreProblemsJob implements Job {
               FROM apidrive_view.incomplete_stripes""";
 
     /** A store whose last health check failed. {@code space} is empty for a server or a shared store. */
-    public record FailingStore(String name, String kind, Optional<String> space, Store.Failure failure) {
+    public record FailingStore(String name, Optional<String> space, String error) {
         String sentence() {
-            return Phrases.sentence("“" + name + "”" + space.map(" of "::concat).orElse("") + ": " + failure.error());
+            return Phrases.sentence("“" + name + "”" + space.map(" of "::concat).orElse("") + ": " + error);
         }
     }
 
@@ -120,12 +119,10 @@ public final class StoreProblemsJob implements Job {
         return latest;
     }
 
-    /** Counts the problems now. */
-    public Problems count() {
+    private Problems count() {
         return database.autocommit(connection -> {
             List<FailingStore> stores = Sql.rows(connection, FAILING, row -> new FailingStore(row.getString(1),
-                    row.getString(2), Optional.ofNullable(row.getString(3)),
-                    new Store.Failure(Instants.instant(row, 4), row.getString(5))));
+                    Optional.ofNullable(row.getString(2)), row.getString(3)));
             return Sql.first(connection, STRIPES, row -> new Problems(stores, row.getLong(1), row.getLong(2)))
                     .orElseThrow();
         });

@@ -51,7 +51,7 @@ public final class RouteTable {
 
         /api/admin/session                          jax-rs    admin    admin    none     no-store post-signs-in
         /api/admin/{accounts/*,spaces/*,shares/*}   jax-rs    admin    admin    none     no-store directory
-        /api/admin/{files/*,sos/*,store-problems}   jax-rs    admin    admin    none     no-store directory
+        /api/admin/{files/*,sos/*}                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
         /api/admin/{policy,clock/confirm}           jax-rs    admin    admin    none     no-store directory

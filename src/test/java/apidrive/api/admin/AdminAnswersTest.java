@@ -98,7 +98,7 @@ class AdminAnswersTest {
         for (String path
                 : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
-                "network/heal", "shares", "storage", "store-problems", "health", "directory",
+                "network/heal", "shares", "storage", "health", "directory",
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi", "changes",
                 "changes.csv", "search", "ldap", "shares/old-links")) {
             done(done, admin.get(path));

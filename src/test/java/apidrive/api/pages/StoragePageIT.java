@@ -184,7 +184,6 @@ class StoragePageIT {
         browser.awaitText("3 parts of files lack a copy or piece");
         assertThat(browser.text()).contains("· pieces missing", "1 store does not work", "“Laptop” of mara");
         browser.screenshot("admin-stores");
-        assertThat(admin.ok("GET", "/api/admin/store-problems").number("FailingStores")).hasValue(1);
         assertThat(admin.read("/metrics")).contains("apidrive_stores_failing 1.0", "apidrive_stripes_degraded 3.0",
                 "apidrive_stripes_unreadable 0.0");
         assertThat(node.database()

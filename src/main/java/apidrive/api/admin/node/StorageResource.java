@@ -2,7 +2,6 @@ package apidrive.api.admin.node;
 
 import apidrive.api.admin.CachedQuery;
 import apidrive.cluster.status.Capacity;
-import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -18,19 +17,14 @@ import jakarta.ws.rs.Produces;
 @Produces(Format.JSON_TYPE)
 public final class StorageResource {
     private final InlineUsageJob inline;
-    private final CachedQuery<Long> damaged;
     private final CachedQuery<Long> uploads;
     private final DirectoryConnection directory;
-    private final DatabaseStatistics statistics;
     private final Disk disk;
 
-    public StorageResource(InlineUsageJob inline, Database database, ObjectPins pins,
-            DirectoryConnection directory, Disk disk) {
+    public StorageResource(InlineUsageJob inline, ObjectPins pins, DirectoryConnection directory, Disk disk) {
         this.inline = inline;
-        this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
         this.uploads = new CachedQuery<>(pins::countUploads);
         this.directory = directory;
-        this.statistics = new DatabaseStatistics(database);
         this.disk = disk;
     }
 
@@ -38,9 +32,8 @@ public final class StorageResource {
     public Document storage() {
         Capacity room = inline.capacity();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
-                .with("DamagedChunks", damaged.result()).with("DamagedInlineFiles", inline.damaged())
+                .with("DamagedInlineFiles", inline.damaged())
                 .with("InlineBytes", inline.bytes()).with("MaxInlineBytes", inline.maxBytes())
-                .with("Uploads", directory.isUp() ? uploads.result() : null)
-                .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
+                .with("Uploads", directory.isUp() ? uploads.result() : null).with("Disk", disk.state().text());
     }
 }
