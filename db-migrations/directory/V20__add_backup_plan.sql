@@ -25,7 +25,7 @@ COMMENT ON COLUMN directory.backup_plan.secret_key IS 'Its secret, encrypted wit
 COMMENT ON COLUMN directory.backup_plan.node IS 'Node that has the folder; null for a bucket';
 COMMENT ON COLUMN directory.backup_plan.time_of_day IS 'When the daily backup begins';
 COMMENT ON COLUMN directory.backup_plan.time_zone IS 'Zone of time_of_day, such as Europe/Berlin';
-COMMENT ON COLUMN directory.backup_plan.daily IS 'Days of which a restore point is kept';
+COMMENT ON COLUMN directory.backup_plan.daily IS 'Days of which all restore points are kept';
 COMMENT ON COLUMN directory.backup_plan.weekly IS 'Weeks of which a restore point is kept';
 COMMENT ON COLUMN directory.backup_plan.monthly IS 'Months of which a restore point is kept';
 

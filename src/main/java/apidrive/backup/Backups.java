@@ -2,6 +2,7 @@ package apidrive.backup;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashSet;
@@ -61,9 +62,8 @@ public final class Backups {
     /** Prints a line for each restore point, the oldest first. */
     public void list() throws IOException {
         for (RestorePoint point : points.requireAny()) {
-            console.print(point.number() + "  " + point.summary().map(summary -> Table.time(summary.time()) + "  "
-                    + Formats.bytes(summary.bytes()) + "  " + summary.slots() + " slots  "
-                    + (summary.missing() == 0 ? "complete" : summary.missing() + " missing")).orElse("unfinished"));
+            console.print(point.number() + "  " + point.readableSummary().map(Backups::describe)
+                    .orElse(point.isFinished() ? "damaged, or of a later build" : "unfinished"));
         }
     }
 
@@ -78,19 +78,28 @@ public final class Backups {
         points.drop(all.subList(0, firstKept), console);
     }
 
-    /** Drops the finished points that {@code retention} does not keep. An incomplete one displaces no complete one. */
-    public void keep(Retention retention, ZoneId zone) throws IOException {
+    /**
+     * Drops the finished points that {@code retention} does not keep. An incomplete one displaces no complete one.
+     *
+     * @param now the time of the guarded clock; a point with a later date neither counts nor goes
+     */
+    public void keep(Retention retention, ZoneId zone, Instant now) throws IOException {
         List<RestorePoint> finished = points.all().stream().filter(RestorePoint::isFinished).toList();
         NavigableMap<Integer, LocalDate> all = new TreeMap<>();
         NavigableMap<Integer, LocalDate> complete = new TreeMap<>();
+        Set<Integer> kept = new HashSet<>();
         for (RestorePoint point : finished) {
             RestorePoint.Summary summary = point.summary().orElseThrow();
+            if (summary.time().isAfter(now)) {
+                kept.add(point.number());
+                continue;
+            }
             all.put(point.number(), LocalDate.ofInstant(summary.time(), zone));
             if (summary.missing() == 0) {
                 complete.put(point.number(), all.get(point.number()));
             }
         }
-        Set<Integer> kept = new HashSet<>(retention.select(all));
+        kept.addAll(retention.select(all));
         kept.addAll(retention.select(complete));
         points.drop(finished.stream().filter(point -> !kept.contains(point.number())).toList(), console);
     }
@@ -104,5 +113,10 @@ public final class Backups {
                     + "does not exist. See apidrive backup --list " + target);
         }
         points.drop(named, console);
+    }
+
+    private static String describe(RestorePoint.Summary summary) {
+        return Table.time(summary.time()) + "  " + Formats.bytes(summary.bytes()) + "  " + summary.slots() + " slots  "
+                + (summary.missing() == 0 ? "complete" : summary.missing() + " missing");
     }
 }

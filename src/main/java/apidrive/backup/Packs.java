@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,19 +55,27 @@ record Packs(BackupTarget target) {
     }
 
     /**
-     * Returns the packs that a new point may share. Only a locked target can {@link #compact} packs. In any other, a
-     * pack of which the last finished point needs less than half is given up, and goes with the points that name it.
+     * Returns the packs that a new point may share. A pack that is smaller than its segments is damaged. Only a locked
+     * target can {@link #compact} packs; in any other, a pack of which the last finished point needs less than half is
+     * given up too, and goes with the points that name it.
      */
     Set<UUID> reusable(List<RestorePoint> earlier) throws IOException {
         Map<UUID, Long> sizes = sizes();
+        Map<UUID, LongSummaryStatistics> needed = new HashMap<>();
         Optional<RestorePoint> last =
                 earlier.stream().filter(RestorePoint::isFinished).reduce((older, newer) -> newer);
-        if (!target.lock() && last.isPresent()) {
-            Map<UUID, Long> needed = new HashMap<>();
-            last.get().readIndex(entry -> needed.merge(entry.pack(),
-                    (long) Segment.length(entry.itemBytes(), entry.number()) + ENTRY_OVERHEAD, Long::sum));
-            sizes.keySet().removeIf(pack -> needed.containsKey(pack) && needed.get(pack) < sizes.get(pack) / 2);
+        if (last.isPresent()) {
+            last.get().readIndex(entry -> needed.computeIfAbsent(entry.pack(), pack -> new LongSummaryStatistics())
+                    .accept(Segment.length(entry.itemBytes(), entry.number())));
         }
+        boolean compacts = target.lock();
+        needed.forEach((pack, segments) -> {
+            long size = sizes.getOrDefault(pack, 0L);
+            boolean isSparse = segments.getSum() + segments.getCount() * ENTRY_OVERHEAD < size / 2;
+            if (size < segments.getSum() || isSparse && !compacts) {
+                sizes.remove(pack);
+            }
+        });
         return sizes.keySet();
     }
 

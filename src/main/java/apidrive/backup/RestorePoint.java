@@ -81,6 +81,15 @@ public record RestorePoint(BackupTarget target, int number, Set<String> files) {
         }
     }
 
+    /** Like {@link #summary}, but empty if that is damaged or too new. Never decide on a deletion by this. */
+    public Optional<Summary> readableSummary() {
+        try {
+            return summary();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Whether {@link #fileIndex} works. Points of 1.0.0-rc.1 have none. */
     public boolean hasFileIndex() {
         return files.contains(FILE_INDEX);

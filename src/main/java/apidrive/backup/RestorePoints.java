@@ -44,10 +44,14 @@ public record RestorePoints(BackupTarget target) {
                         + number.map(wanted -> " " + wanted).orElse("") + ". See apidrive backup --list " + target));
     }
 
+    public boolean hasFinished() throws IOException {
+        return all().stream().anyMatch(RestorePoint::isFinished);
+    }
+
     /** Throws unless all finished points are of the directory with this id. */
     public void requireDrive(String directory) throws IOException {
         for (RestorePoint point : all()) {
-            if (point.summary().filter(summary -> !summary.directory().equals(directory)).isPresent()) {
+            if (point.readableSummary().filter(summary -> !summary.directory().equals(directory)).isPresent()) {
                 throw new CommandFailure(ExitCode.FAILED,
                         "There are backups of another drive in " + target + ". Name another folder.");
             }

@@ -11,15 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the first restore point of each of the last days, weeks and months, and all points of the last day. Only
- * periods that have a point count, as in restic, so neither a pause nor a wrong clock empties a backup.
+ * Keeps all restore points of the last days, and the first of each of the last weeks and months. Only periods that
+ * have a point count, as in restic, so a pause does not empty a backup.
  */
 public record Retention(int daily, int weekly, int monthly) {
     /** Returns the numbers of the points to keep, given the day of each number. */
     Set<Integer> select(NavigableMap<Integer, LocalDate> days) {
-        Stream<Integer> lastDay =
-                days.keySet().stream().filter(number -> days.get(number).equals(days.lastEntry().getValue()));
-        return Stream.of(lastDay, firsts(days, daily, day -> day),
+        Set<LocalDate> lastDays = firsts(days, daily, day -> day).map(days::get).collect(Collectors.toSet());
+        return Stream.of(days.keySet().stream().filter(number -> lastDays.contains(days.get(number))),
                 firsts(days, weekly, day -> day.with(DayOfWeek.MONDAY)),
                 firsts(days, monthly, day -> day.withDayOfMonth(1))).flatMap(kept -> kept).collect(Collectors.toSet());
     }

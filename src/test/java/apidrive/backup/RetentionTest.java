@@ -24,7 +24,7 @@ class RetentionTest {
 
     @Test
     void further_backups_of_a_day_displace_no_earlier_point() {
-        backUpOn(new Retention(2, 0, 0), IntStream.of(0, 1, 1, 1));
+        backUpOn(new Retention(2, 0, 0), IntStream.of(0, 0, 1, 1));
 
         assertThat(days).containsOnlyKeys(1, 2, 3, 4);
     }

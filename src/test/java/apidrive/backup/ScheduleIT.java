@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +117,40 @@ class ScheduleIT {
         pass(Duration.ofMinutes(61));
         assertThat(isOk()).isTrue();
         assertThat(points()).containsExactly(5L, 4L, 3L);
+    }
+
+    @Test
+    void a_backup_with_a_wrong_date_drops_no_point() throws IOException {
+        schedule(admin, TestBackups.folder(folder));
+        Instant guarded = Instant.now().plus(Duration.ofHours(1));
+        pass(Duration.ofDays(40));
+
+        try (BackupTarget target = BackupLocation.of(folder).open()) {
+            new Backups(target, SILENT).keep(new Retention(1, 0, 0), ZoneOffset.UTC, guarded);
+        }
+
+        assertThat(points()).containsExactly(2L, 1L);
+    }
+
+    @Test
+    void notices_an_emptied_pack_a_damaged_summary_and_a_vanished_folder() throws IOException {
+        schedule(admin, TestBackups.folder(folder));
+        Files.write(DiskFiles.list(DiskFiles.list(folder.resolve("packs")).get(0)).get(0), new byte[0]);
+        Files.writeString(folder.resolve("points/1/summary.json"), "damaged");
+        pass(Duration.ofDays(1));
+        assertThat(points()).containsExactly(2L);
+        assertThat(admin.read("backup-plan")).contains("summary.json is damaged");
+        try (BackupTarget target = BackupLocation.of(folder).open()) {
+            assertThat(new Packs(target).sizes().values()).as("copied again").anyMatch(size -> size > 1_000);
+        }
+
+        DiskFiles.deleteTree(folder.resolve("points"));
+        pass(Duration.ofDays(1));
+        assertThat(admin.read("backup-plan")).contains("are gone");
+
+        schedule(admin, TestBackups.folder(folder));
+        pass(Duration.ofMinutes(61));
+        assertThat(isOk()).isTrue();
     }
 
     @Test

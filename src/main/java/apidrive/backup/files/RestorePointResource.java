@@ -46,7 +46,7 @@ public final class RestorePointResource {
         return plans.withTarget(target -> {
             List<Document> points = new ArrayList<>();
             for (RestorePoint point : new RestorePoints(target).all()) {
-                point.summary().ifPresent(summary -> points.add(0, new Document().with("Point", point.number())
+                point.readableSummary().ifPresent(summary -> points.add(0, new Document().with("Point", point.number())
                         .with("Time", summary.time()).with("Bytes", summary.bytes()).with("Missing", summary.missing())
                         .with("HasFiles", point.hasFileIndex())));
             }

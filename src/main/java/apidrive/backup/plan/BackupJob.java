@@ -15,6 +15,7 @@ import apidrive.backup.BackupRun;
 import apidrive.backup.BackupSource;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.RestorePoints;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;
 import apidrive.cluster.release.DeletionPause;
@@ -26,6 +27,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.backup.BackupStatus;
 import apidrive.directory.backup.GoodBackup;
+import apidrive.directory.connection.GuardedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -127,7 +129,7 @@ public final class BackupJob implements Job, AutoCloseable {
 
         private void run() {
             try (BackupTarget target = plans.open(plan.location().orElseThrow());
-                 BackupRun backup = new BackupRun(target, source, SILENT)) {
+                 BackupRun backup = begin(target)) {
                 progress = backup::progress;
                 BackupStatus.State before = status.read();
                 GoodBackup point = backup.addPoint(before.isDamaged());
@@ -144,10 +146,22 @@ public final class BackupJob implements Job, AutoCloseable {
             }
         }
 
+        /** Refuses a target that has lost its restore points, such as the mount point of a share that is away. */
+        private BackupRun begin(BackupTarget target) throws IOException {
+            boolean wasUsed = status.read().lastGood().filter(good -> good.location().equals(target.toString()))
+                    .isPresent();
+            if (wasUsed && !new RestorePoints(target).hasFinished()) {
+                throw new IOException("The restore points in " + target + " are gone. If it is a mounted folder, "
+                        + "mount it. To begin there anew, save the settings of backups again.");
+            }
+            return new BackupRun(target, source, SILENT);
+        }
+
         /** Returns why this has failed. The new point is good all the same, so the backup is not repeated. */
         private Optional<String> dropOldPoints(BackupTarget target) {
             try {
-                new Backups(target, SILENT).keep(plan.retention(), plan.zone());
+                Instant now = new GuardedClock(plans.database(), status.read()::now).instant();
+                new Backups(target, SILENT).keep(plan.retention(), plan.zone(), now);
                 return Optional.empty();
             } catch (IOException | CommandFailure e) {
                 return Optional.of("It has added its restore point, but not dropped old ones: " + Backups.explain(e));

@@ -27,7 +27,9 @@ import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
 import apidrive.common.text.UpperCase;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Audit;
+import apidrive.directory.backup.BackupStatus;
 import apidrive.directory.secret.MasterKey;
 
 /**
@@ -89,10 +91,18 @@ public record BackupPlans(Database database, Supplier<MasterKey> masterKey, Node
         });
     }
 
-    /** Lists the plan's target; for a schedule, also writes and reads a file. Throws STORE_CHECK_FAILED. */
+    /**
+     * Lists the plan's target; for a schedule, also writes and reads a file. If the target has no restore point, the
+     * drive forgets that it had one. Throws STORE_CHECK_FAILED.
+     */
     void probe(BackupPlan plan) {
-        with(plan.location().orElseThrow(), target -> {
-            new RestorePoints(target).requireDrive(database.first(DIRECTORY, row -> row.getString(1)).orElseThrow());
+        BackupLocation location = plan.location().orElseThrow();
+        if (new AccessKeys(database, masterKey.get()).find(location.accessKey()).isPresent()) {
+            throw STORE_CHECK_FAILED.because("this bucket is on the drive itself, and would be lost with it");
+        }
+        with(location, target -> {
+            RestorePoints points = new RestorePoints(target);
+            points.requireDrive(database.first(DIRECTORY, row -> row.getString(1)).orElseThrow());
             if (plan.isScheduled()) {
                 String name = BackupTarget.POINTS + "probe-" + UUID.randomUUID();
                 target.create();
@@ -101,6 +111,9 @@ public record BackupPlans(Database database, Supplier<MasterKey> masterKey, Node
                     throw new IOException(target + " returns other bytes than it was given");
                 }
                 target.delete(name);
+            }
+            if (!points.hasFinished()) {
+                new BackupStatus(database).forget(target.toString());
             }
             return null;
         });

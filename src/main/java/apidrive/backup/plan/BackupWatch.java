@@ -53,7 +53,7 @@ public final class BackupWatch {
         }
         Duration age = Duration.between(state.lastGood().get().time(), state.now());
         if (age.plus(MAX_AGE).isNegative()) {
-            return Check.unknown("The last backup has a date in the future", "Check the clock, and back up again.");
+            return Check.warning("The last backup has a date in the future", "Check the clock, and back up again.");
         }
         String reason = "The last good backup is " + Phrases.span(age.abs()) + " old";
         if (age.compareTo(MAX_AGE) <= 0) {

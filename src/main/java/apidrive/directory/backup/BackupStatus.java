@@ -26,6 +26,9 @@ public record BackupStatus(Database database) {
             UPDATE directory.backup_status SET good_point = ?, good_at = ?, good_location = left(?, ?), failure = NULL
             """;
     private static final String FAIL = "UPDATE directory.backup_status SET failure = left(?, ?)";
+    private static final String FORGET = """
+            UPDATE directory.backup_status
+               SET sampled_at = NULL, good_at = CASE WHEN good_location <> ? THEN good_at END""";
     private static final String REQUEST = "UPDATE directory.backup_status SET is_requested = true";
     private static final String SAMPLE =
             "UPDATE directory.backup_status SET is_damaged = NOT ?, sampled_at = CASE WHEN ? THEN now() END";
@@ -70,6 +73,11 @@ public record BackupStatus(Database database) {
 
     public void recordSample(boolean isEqual) {
         update(SAMPLE, isEqual, isEqual);
+    }
+
+    /** Forgets the last sample, and the last good backup if it was in this location. */
+    public void forget(String location) {
+        update(FORGET, location);
     }
 
     /** Makes a backup due now. */
