@@ -28,7 +28,7 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
     private static final int VOTERS = 3;
     /** A warning about one of these says that a copy is missing. */
     private static final Set<Topic> ABOUT_COPIES =
-            Set.of(Topic.COPIES, Topic.CHUNKS, Topic.CHUNK_PAGES, Topic.DIRECTORY_PAGES);
+            Set.of(Topic.COPIES, Topic.CHUNKS, Topic.SERVER_PIECES, Topic.CHUNK_PAGES, Topic.DIRECTORY_PAGES);
 
     /**
      * The nodes, and the copies of their chunks.

@@ -33,8 +33,10 @@ public final class StoreProblemsJob implements Job {
                     OR EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store))
              ORDER BY failing_since, store""";
     private static final String STRIPES = """
-            SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed)
-              FROM apidrive_view.incomplete_stripes""";
+            SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed),
+                   count(*) FILTER (WHERE location = 'servers')
+              FROM apidrive_view.incomplete_stripes AS stripes
+              JOIN directory.piece_set AS sets ON (sets.space, sets.piece_set) = (space_number, stripes.piece_set)""";
 
     /** A store whose last health check failed. {@code space} is empty for a server or a shared store. */
     public record FailingStore(String name, Optional<String> space, String error) {
@@ -49,8 +51,15 @@ public final class StoreProblemsJob implements Job {
      * @param stores     the one that has failed for the longest time is first
      * @param degraded   the number of stripes that lack a piece, but can be read
      * @param unreadable the number of stripes that cannot be read until a store is back
+     * @param onServers  how many of both are stored on the drive's own servers
      */
-    public record Problems(List<FailingStore> stores, long degraded, long unreadable) {
+    public record Problems(List<FailingStore> stores, long degraded, long unreadable, long onServers) {
+        Check checkServers() {
+            return onServers == 0 ? Check.ok("No piece is missing on the servers") : Check.warning(
+                    Phrases.count(onServers, "part of files lacks", "parts of files lack") + " a piece on the servers",
+                    "Start the server that is away, or add another, so that the pieces can be rebuilt.");
+        }
+
         /** Unreadable pieces are only a warning, because their stores may be computers that sleep at night. */
         Check checkPieces() {
             if (unreadable > 0) {
@@ -72,6 +81,7 @@ public final class StoreProblemsJob implements Job {
     private final Database database;
     private final BooleanSupplier isDirectoryUp;
     private final LatestCheck piecesCheck = new LatestCheck(Topic.PIECES);
+    private final LatestCheck serversCheck = new LatestCheck(Topic.SERVER_PIECES);
     private final LatestCheck storesCheck = new LatestCheck(Topic.STORES);
     private volatile Optional<Problems> latest = Optional.empty();
 
@@ -79,6 +89,7 @@ public final class StoreProblemsJob implements Job {
         this.database = database;
         this.isDirectoryUp = isDirectoryUp;
         health.add(Topic.PIECES, piecesCheck::get);
+        health.add(Topic.SERVER_PIECES, serversCheck::get);
         health.add(Topic.STORES, storesCheck::get);
     }
 
@@ -104,12 +115,12 @@ public final class StoreProblemsJob implements Job {
             Duration pause = MIN_INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - begun));
             latest = Optional.of(problems);
             piecesCheck.set(problems.checkPieces(), pause);
+            serversCheck.set(problems.checkServers(), pause);
             storesCheck.set(problems.checkStores(), pause);
             return pause;
         } catch (RuntimeException e) {
             latest = Optional.empty();
-            piecesCheck.fail(e);
-            storesCheck.fail(e);
+            List.of(piecesCheck, serversCheck, storesCheck).forEach(check -> check.fail(e));
             throw e;
         }
     }
@@ -123,8 +134,8 @@ public final class StoreProblemsJob implements Job {
         return database.autocommit(connection -> {
             List<FailingStore> stores = Sql.rows(connection, FAILING, row -> new FailingStore(row.getString(1),
                     Optional.ofNullable(row.getString(2)), row.getString(3)));
-            return Sql.first(connection, STRIPES, row -> new Problems(stores, row.getLong(1), row.getLong(2)))
-                    .orElseThrow();
+            return Sql.first(connection, STRIPES,
+                    row -> new Problems(stores, row.getLong(1), row.getLong(2), row.getLong(3))).orElseThrow();
         });
     }
 }

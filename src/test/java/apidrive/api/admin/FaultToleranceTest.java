@@ -85,6 +85,7 @@ class FaultToleranceTest {
     void only_a_warning_about_copies_ends_the_promise() {
         assertThat(with(Topic.COPIES, Check.warning("Missing", "")).mayFail()).isZero();
         assertThat(with(Topic.DIRECTORY_PAGES, Check.warning("Damaged", "")).mayFail()).isZero();
+        assertThat(with(Topic.SERVER_PIECES, Check.warning("Missing", "")).mayFail()).isZero();
         assertThat(with(Topic.BACKUP, Check.warning("None", "")).mayFail()).isOne();
     }
 
