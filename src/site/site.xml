@@ -42,6 +42,7 @@
       <item name="HTTPS" href="https.html"/>
       <item name="Run a network" href="network.html"/>
       <item name="Restore the directory" href="restoring.html"/>
+      <item name="A database has a damaged page" href="damaged-pages.html"/>
       <item name="Survive the loss of a machine" href="failover.html"/>
       <item name="High availability with your own PostgreSQL" href="high-availability.html"/>
       <item name="Settings" href="settings.html"/>

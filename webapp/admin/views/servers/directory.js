@@ -15,6 +15,7 @@ const EVENTS = {
   switch: (name) => `an administrator asked ${name} to hand over`,
   stop: (name) => `${name} was shut down`,
   drain: (name) => `${name} was drained`,
+  damage: (name) => `the copy on ${name} had a damaged page`,
 };
 
 /** How many machines may fail now, the button for a switch, and the failovers. */

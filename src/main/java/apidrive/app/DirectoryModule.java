@@ -11,8 +11,10 @@ import apidrive.api.admin.DirectoryPlace;
 import apidrive.app.database.DirectoryAddressRoute;
 import apidrive.app.database.DirectoryFinder;
 import apidrive.app.database.DirectoryLocation;
+import apidrive.app.failover.DirectoryPages;
 import apidrive.app.failover.ReplicatedDirectory;
 import apidrive.app.keys.NodeKeys;
+import apidrive.app.postgres.PageScanJob;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.PeerTable;
@@ -20,6 +22,7 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
+import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.NodeId;
@@ -41,8 +44,10 @@ final class DirectoryModule implements AutoCloseable {
     private final KnownDirectory known;
     private final DirectoryConnection connection;
     private final JobLock jobLock;
+    private final PageScanJob scan;
     private DirectoryFinder.Peers peers;
     private ReplicatedDirectory group;
+    private DirectoryPages pages;
 
     /** {@code database} is the node's own. */
     DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectoryLocation location) {
@@ -54,7 +59,9 @@ final class DirectoryModule implements AutoCloseable {
         this.location = location;
         this.finder = new DirectoryFinder(location, known, new LocalDumps(database), masterKey,
                 NodeKeys.startsDrive(config));
-        this.connection = new DirectoryConnection(finder, new DirectoryCheck(finder, self, known, masterKey));
+        this.connection = new DirectoryConnection(finder, new DirectoryCheck(finder, self, known, masterKey),
+                new DamageWatch(cause -> pages.recordDamage(cause)));
+        this.scan = new PageScanJob(config.data(), System::nanoTime);
         this.jobLock = new JobLock(connection, self);
     }
 
@@ -106,7 +113,12 @@ final class DirectoryModule implements AutoCloseable {
     void connect(Membership members, PeerClient peerClient) {
         peers = new DirectoryFinder.Peers(peerClient, members::contacts);
         group = new ReplicatedDirectory(config,
-                new ReplicatedDirectory.Parts(location, connection, members, peerClient, masterKey));
+                new ReplicatedDirectory.Parts(location, connection, members, peerClient, masterKey, scan));
+        pages = new DirectoryPages(location, group, scan);
+    }
+
+    DirectoryPages pages() {
+        return pages;
     }
 
     /** The servers of an embedded directory that several full nodes share. */
@@ -133,6 +145,7 @@ final class DirectoryModule implements AutoCloseable {
         connection.start();
         jobs.start(known);
         jobs.start(jobLock);
+        jobs.start(scan);
     }
 
     @Override

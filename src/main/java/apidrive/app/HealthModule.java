@@ -8,6 +8,7 @@ import apidrive.api.admin.health.DriveChecks;
 import apidrive.api.admin.health.ServerChecks;
 import apidrive.api.admin.node.ChunkTable;
 import apidrive.api.admin.node.DatabaseStatistics;
+import apidrive.app.failover.PageReport;
 import apidrive.chunk.ChunkService;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.status.PeerHealth;
@@ -16,6 +17,7 @@ import apidrive.common.health.HealthChecks;
 import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
+import apidrive.directory.dump.LocalDumps;
 import apidrive.directory.dump.RevivedPins;
 import apidrive.directory.ldap.LdapRun;
 import apidrive.directory.mail.MailStatus;
@@ -27,13 +29,13 @@ final class HealthModule {
     private final MembershipModule network;
     private final PeerHealth peers;
 
-    HealthModule(NodeContext context, StorageModules storage, AdminModule admin, JobRunner jobs) {
+    HealthModule(NodeContext context, StorageModules storage, AdminModule admin, BackupModule backup, JobRunner jobs) {
         this.context = context;
         this.health = context.health();
         this.network = storage.network();
         this.peers = new PeerHealth(health, network.view(), network.client());
         addServerChecks(storage.local().service(), admin.history(), jobs);
-        addDriveChecks(admin.safety());
+        addDriveChecks(admin.safety(), backup);
     }
 
     /** Strangers in an open network get no report. */
@@ -64,12 +66,14 @@ final class HealthModule {
         health.add(Topic.DIRECTORY_SERVER, () -> server.directoryServer(context.directory().group().localProblem()));
     }
 
-    private void addDriveChecks(SafetyMonitor safety) {
+    private void addDriveChecks(SafetyMonitor safety, BackupModule backup) {
         Database directory = context.directoryDatabase();
         int copies = context.config().network().copies();
+        PageReport pages = new PageReport(new LocalDumps(context.database())::newestTime, backup::describeLastGood);
         health.add(Topic.DIRECTORY, () -> DriveChecks.directory(context.directory().connection().state()));
         health.add(Topic.SERVERS, () -> DriveChecks.servers(network.view(), network.membership().table(), copies));
         health.add(Topic.NAMES, safety::checkNames);
+        health.poll(Topic.DIRECTORY_PAGES, () -> context.directory().pages().check(pages));
         health.poll(Topic.RESTORED_FILES, () -> DriveChecks.restoredFiles(new RevivedPins(directory).count()));
         health.poll(Topic.LDAP, () -> LdapRun.check(directory));
         if (context.config().access().smtp().isPresent()) {

@@ -143,8 +143,8 @@ public final class Node implements AutoCloseable {
         this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
         this.dumps = new DumpModule(context, storage);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
-        this.health = new HealthModule(context, storage, admin, jobs);
         this.backup = new BackupModule(context, storage, pieces, drive.drives());
+        this.health = new HealthModule(context, storage, admin, backup, jobs);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
         this.handlers = createHandlers();

@@ -2,11 +2,14 @@ package apidrive.app;
 
 import apidrive.app.database.NodeDatabase;
 import apidrive.app.keys.NodeKeys;
+import apidrive.chunk.ChunkPages;
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.release.DirectoryEpochs;
 import apidrive.cluster.release.PostgresDirectoryEpochs;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.health.HealthChecks;
+import apidrive.common.health.Topic;
+import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Disk;
@@ -29,13 +32,16 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
         Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics, HealthChecks health) {
 
-    static NodeContext create(NodeConfig config, NodeDatabase pools, Database database) {
+    static NodeContext create(NodeConfig config, NodeDatabase pools, Database own) {
+        ChunkPages pages = new ChunkPages(config.url());
+        Database database = own.withLimit(new DamageWatch(pages::recordDamage));
         NodeKeys keys = NodeKeys.start(config, database);
         DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory());
+        HealthChecks health = new HealthChecks(config.url().getAuthority(), directory.connection()::isUp);
+        health.add(Topic.CHUNK_PAGES, pages::check);
         return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-                new HealthChecks(config.url().getAuthority(), directory.connection()::isUp));
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), health);
     }
 
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */

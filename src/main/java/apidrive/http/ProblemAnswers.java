@@ -68,6 +68,10 @@ public final class ProblemAnswers {
             }
             return of(NOT_READY.because("the database cannot be used now", Outage.RETRY), request);
         }
+        if (SqlFailure.isDamagedPage(thrown)) {  // a DamageWatch has reported it, and a good copy may take over
+            return of(NOT_READY.because("the database has a damaged page; the admin page says what to do",
+                    Outage.RETRY), request);
+        }
         Optional<SqlFailure> lostRace = SqlFailure.findIn(thrown)
                 .filter(failure -> failure.isWorthRetrying() || failure.is(SqlFailure.LOCK_NOT_AVAILABLE));
         if (lostRace.isPresent()) {

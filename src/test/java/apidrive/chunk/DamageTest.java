@@ -8,7 +8,10 @@ import static apidrive.chunk.ChunkStoreContract.puts;
 import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,10 +21,13 @@ import java.util.Set;
 
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.common.health.Result;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.testing.PageFiles;
 import apidrive.testing.TestDatabase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -30,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node never serves a chunk that was corrupted in PostgreSQL. */
 class DamageTest {
@@ -143,6 +150,29 @@ class DamageTest {
 
         assertThat(store.renew(List.of(DAMAGED.id(), INTACT.id()), MONTH.from(LATER), false))
                 .containsOnlyKeys(INTACT.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'apidrive.chunk'", "oid", "reltoastrelid",
+        "(SELECT indexrelid FROM pg_index WHERE indrelid = reltoastrelid)"})
+    void a_damaged_page_is_reported_and_its_chunks_are_refused(String relation) throws IOException {
+        Chunk large = Chunk.of(new byte[60_000]);
+        store.put(puts(large), MONTH.from(NOON));
+        Database superuser = new Database(database.superuser());
+        String name = superuser.first("SELECT " + relation + "::regclass::text FROM pg_class WHERE oid IN "
+                + "(SELECT tableoid FROM apidrive.chunk_data)", row -> row.getString(1)).orElseThrow();
+        superuser.update("CREATE EXTENSION pg_buffercache");
+        await().until(() -> superuser.first("SELECT FROM pg_buffercache_evict_relation(?::regclass) "
+                + "WHERE buffers_skipped = 0", row -> true, name).isPresent());
+        PageFiles.flipBit(superuser, name);
+        ChunkPages pages = new ChunkPages(URI.create("http://node"));
+        Database watched = new Database(database.runner()).withLimit(new DamageWatch(pages::recordDamage));
+        PostgresChunkStore damaged = new PostgresChunkStore(watched, 10, MONTH);
+
+        assertThat(damaged.get(List.of(large.id(), INTACT.id()), NOON).get(large.id()).refusal())
+                .contains(CHUNK_DAMAGED);
+        assertDamaged(() -> damaged.info(large.id(), NOON));
+        assertThat(pages.check().result()).isEqualTo(Result.CRITICAL);
     }
 
     private void assertNeverServedUntilStoredAgain() {

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 
 import apidrive.app.postgres.DataFolder;
 import apidrive.app.postgres.Folders;
+import apidrive.app.postgres.PageScan;
 import apidrive.common.sql.Sql;
 
 /**
@@ -67,7 +68,10 @@ final class BaseBackup {
         return Sql.first(primary, SIZE, row -> row.getLong(1)).orElseThrow();
     }
 
-    /** Returns the bytes that were copied; they may not be on disk yet. Throws if the copy could not run here. */
+    /**
+     * Returns the bytes that were copied; they may not be on disk yet. Throws if the copy could not run here, or if
+     * the primary has {@linkplain PageScan#isDamage damage}.
+     */
     long copy() throws SQLException, IOException {
         DataFolder.requireClonable(primary.getMetaData().getDatabaseMajorVersion(),
                 Sql.first(primary, LOCALE, row -> row.getString(1)).orElseThrow());
@@ -85,8 +89,17 @@ final class BaseBackup {
         if (!Sql.exists(primary, HAS_KEPT_WAL)) {
             throw new IOException("the primary had no room for the WAL that was written during the copy");
         }
+        verifyPrimary();
         Files.writeString(target.resolve("backup_label"), end.label());
         return bytes;
+    }
+
+    /** Runs after the copy: a damaged page that was copied is still there, unless the WAL overwrites it. */
+    private void verifyPrimary() throws SQLException {
+        PageScan scan = new PageScan(primary);
+        while (!scan.isDone()) {
+            scan.step(primary);
+        }
     }
 
     private void copyFolder(String folder, int depth) throws SQLException, IOException {

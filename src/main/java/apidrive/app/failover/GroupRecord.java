@@ -16,6 +16,7 @@ import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.app.postgres.Passwords;
 import apidrive.cluster.failover.Failover;
 import apidrive.cluster.failover.Failover.Cause;
+import apidrive.cluster.failover.Pages;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.ServerAddress;
@@ -112,7 +113,7 @@ public record GroupRecord(Roster roster, Map<String, String> passwords, Optional
                 .with("Port", address.port()).with("Certificate", address.certificate())
                 .with("Duty", server.duty().name()).with("CaughtUp", server.caughtUp())
                 .with("CanFollow", server.canFollow()).with("IsLeaving", server.isLeaving())
-                .with("SuspectsPrimary", server.suspectsPrimary())
+                .with("SuspectsPrimary", server.suspectsPrimary()).with("Pages", server.pages().name())
                 .with("Report", server.report().isPresent() ? server.report().getAsLong() : null);
     }
 
@@ -122,7 +123,8 @@ public record GroupRecord(Roster roster, Map<String, String> passwords, Optional
                 text(from, "Certificate"));
         return new Server(UUID.fromString(text(from, "Id")), address, Server.Duty.valueOf(text(from, "Duty")),
                 number(from, "CaughtUp"), flag(from, "CanFollow"), flag(from, "IsLeaving"),
-                flag(from, "SuspectsPrimary"), from.number("Report"));
+                flag(from, "SuspectsPrimary"), from.number("Report"),
+                from.text("Pages").map(Pages::valueOf).orElse(Pages.UNVERIFIED));
     }
 
     private static Document document(Failover failover) {

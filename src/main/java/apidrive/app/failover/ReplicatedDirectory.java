@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 import apidrive.app.database.DirectoryAddress;
 import apidrive.app.database.DirectoryLocation;
 import apidrive.app.postgres.Maintenance;
+import apidrive.app.postgres.PageScanJob;
 import apidrive.app.postgres.ServerPlan;
 import apidrive.cluster.failover.DirectoryGroup;
 import apidrive.cluster.failover.Observation.Intent;
 import apidrive.cluster.failover.Roster;
+import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.raft.RaftRegister;
@@ -41,7 +43,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
 
     /** The parts of the node that the group uses. */
     public record Parts(DirectoryLocation location, DirectoryConnection connection, Membership membership,
-            PeerClient client, MasterKey masterKey) {
+            PeerClient client, MasterKey masterKey, PageScanJob scan) {
     }
 
     private final NodeConfig config;
@@ -66,7 +68,8 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
 
     public List<PeerRoute> routes() {
         Supplier<Optional<RaftRegister>> register = () -> member.map(GroupMember::register);
-        return Stream.of(switches.routes(), RaftRegister.routes(register),
+        Runnable recordDamage = () -> node.scan().recordDamage("another node has met it; see the log of that node");
+        return Stream.of(switches.routes(recordDamage), RaftRegister.routes(register),
                 List.of(PasswordRoute.of(node.masterKey(), register))).flatMap(List::stream).toList();
     }
 
@@ -88,6 +91,18 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
             node.connection().awaitUsable();
         }
         return node.location().addressForPeers();
+    }
+
+    /** Tells the node of the primary, or this node if it is alone, that a statement has met a damaged page there. */
+    public void reportDamage(String cause) {
+        Optional<Server> elsewhere = view().map(view -> view.roster().primary())
+                .filter(primary -> !primary.address().node().equals(node.membership().id()));
+        if (elsewhere.isPresent() && !elsewhere.get().isDamaged()) {
+            LOG.warn("the primary of the directory has a damaged page cause={}", cause);
+            switches.reportDamage(elsewhere.get().address());
+        } else if (node.location().host().equals(Optional.of(node.membership().id().uuid()))) {
+            node.scan().recordDamage(cause);
+        }
     }
 
     /** False if this node is in a group, and has heard of no majority for some seconds. */
@@ -211,7 +226,8 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
                 new RaftRegister.Peers(node.client(), node.masterKey(), node.membership().id(), config.url(),
                         network::fullNodes),
                 new ServerKeeper.Surroundings(port -> address(exposure, port), network, this::intent,
-                        () -> switches.holdRequests(network.fullNodes())), changes::release);
+                        () -> switches.holdRequests(network.fullNodes()), node.scan()::pages, this::reportDamage),
+                changes::release);
     }
 
     private Intent intent() {

@@ -10,10 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
+import apidrive.app.postgres.PageScan;
 import apidrive.app.postgres.ReplicatedServer;
 import apidrive.cluster.failover.Action;
 import apidrive.cluster.failover.Action.Plain;
@@ -21,6 +23,7 @@ import apidrive.cluster.failover.LocalServer;
 import apidrive.cluster.failover.Observation;
 import apidrive.cluster.failover.Observation.Contact;
 import apidrive.cluster.failover.Observation.Intent;
+import apidrive.cluster.failover.Pages;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.failover.Supervisor;
@@ -41,9 +44,11 @@ final class ServerKeeper implements AutoCloseable {
      *
      * @param address      returns this voter's address, given the port of its server
      * @param holdRequests returns when no node has a transaction on the primary, or after some seconds
+     * @param pages        returns what is known about this voter's copy
+     * @param reportDamage see {@link ReplicatedDirectory#reportDamage}
      */
     record Surroundings(Function<Integer, ServerAddress> address, GroupNetwork network, Supplier<Intent> intent,
-            Runnable holdRequests) {
+            Runnable holdRequests, Supplier<Pages> pages, Consumer<String> reportDamage) {
     }
 
     private final ReplicatedServer server;
@@ -141,8 +146,8 @@ final class ServerKeeper implements AutoCloseable {
         } else {
             contact = probe(record).contact();
         }
-        return new Observation(node.address().apply(server.port()), node.intent().get(), state, contact,
-                node.network().lost(roster), node.network().forgotten(roster), Instant.now());
+        return new Observation(node.address().apply(server.port()), node.intent().get(), state, node.pages().get(),
+                contact, node.network().lost(roster), node.network().forgotten(roster), Instant.now());
     }
 
     private PrimaryProbe probe(GroupRecord record) {
@@ -209,6 +214,11 @@ final class ServerKeeper implements AutoCloseable {
             supervisor.recordClone();
             LOG.info("directory cloned from={} bytes={} took_ms={}", from, bytes,
                     Duration.ofNanos(System.nanoTime() - begin).toMillis());
+        } catch (SQLException e) {
+            if (PageScan.isDamage(e)) {
+                node.reportDamage().accept(e.getMessage());
+            }
+            throw e;
         } finally {
             cloning = Optional.empty();
             server.deleteDraft();

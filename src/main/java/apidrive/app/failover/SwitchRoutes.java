@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.problem.Problem;
@@ -17,11 +18,12 @@ import apidrive.directory.secret.MasterKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two calls with which a node prepares the stop of its server. Only full nodes can make them. Thread-safe. */
+/** The calls with which nodes prepare a switch of the primary. Only full nodes can make them. Thread-safe. */
 final class SwitchRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(SwitchRoutes.class);
     private static final String HOLD = "/api/peer/directory-hold";
     private static final String RUNNING = "/api/peer/directory-running";
+    private static final String DAMAGED = "/api/peer/directory-damaged";
     /** A node waits up to two seconds for its transactions, and then commits. Only a busy or frozen one needs all. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_BYTES = 1_024;
@@ -37,8 +39,15 @@ final class SwitchRoutes {
         this.holdRequests = holdRequests;
     }
 
-    List<PeerRoute> routes() {
-        return List.of(route(HOLD, masterKey, holdRequests), route(RUNNING, masterKey, () -> { }));
+    /** {@code recordDamage} runs when another node has met a damaged page in this node's copy. */
+    List<PeerRoute> routes(Runnable recordDamage) {
+        return List.of(route(HOLD, masterKey, holdRequests), route(RUNNING, masterKey, () -> { }),
+                route(DAMAGED, masterKey, recordDamage));
+    }
+
+    /** Tells the primary's node that its copy has a damaged page. Does not wait, and does not repeat a lost call. */
+    void reportDamage(ServerAddress primary) {
+        callAll(DAMAGED, Map.of(primary.node(), primary.url()));
     }
 
     /** Holds the requests of this node and of the others. A node that does not answer may have some fail. */

@@ -24,7 +24,6 @@ public final class EmbeddedDatabase implements AutoCloseable {
     public static final String OWNER = Passwords.OWNER;
     public static final String RUNNER = Passwords.RUNNER;
 
-    private static final int PORT_LINE = 3;  // zero-based line in postmaster.pid
     private static final int CONNECTIONS = 100;
     private static final String ROLE = "SELECT FROM pg_roles WHERE rolname = ?";
     private static final String DATABASE = "SELECT FROM pg_database WHERE datname = ?";
@@ -92,7 +91,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            int port = Integer.parseInt(Files.readAllLines(pidFile).get(PORT_LINE).strip());
+            int port = Integer.parseInt(Files.readAllLines(pidFile).get(ServerProcess.PORT_LINE).strip());
             return Optional.of(new Running(port, Passwords.load(folder).of(RUNNER)));
         } catch (IOException | IndexOutOfBoundsException | NumberFormatException e) {
             throw new IllegalStateException("The embedded PostgreSQL in " + folder + " is still starting: " + e, e);

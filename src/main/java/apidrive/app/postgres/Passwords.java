@@ -44,6 +44,10 @@ public final class Passwords {
         this.file = file;
     }
 
+    static boolean existIn(Path folder) {
+        return Files.exists(folder.resolve(FILE));
+    }
+
     /** Reads the file, or creates it with random passwords. */
     static Passwords load(Path folder) {
         return load(folder.resolve(FILE), List.of(SUPERUSER, OWNER, RUNNER));

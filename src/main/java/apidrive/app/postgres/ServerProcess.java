@@ -19,8 +19,9 @@ final class ServerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
-    private static final int PID_LINE = 0;  // of postmaster.pid
-    private static final int START_LINE = 2;  // in seconds since 1970
+    static final int PID_LINE = 0;  // of postmaster.pid
+    static final int START_LINE = 2;  // in seconds since 1970
+    static final int PORT_LINE = 3;
 
     private final ServerPlan plan;
     private final Path data;

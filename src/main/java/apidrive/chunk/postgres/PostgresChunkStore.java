@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
@@ -84,18 +85,12 @@ public final class PostgresChunkStore implements ChunkStore {
 
     @Override
     public Map<ChunkId, GetResult> get(Collection<ChunkId> ids, Instant now) {
-        return database.autocommit(connection -> new ReadTransaction(connection, now).get(ids));
+        return read(ids, now).orElseGet(() -> getAroundDamage(ids, now));
     }
 
     @Override
     public Optional<ChunkInfo> info(ChunkId id, Instant now) {
-        return database.first(SELECT_LIVE, row -> {
-            if (row.getBoolean(4)) {
-                throw ChunkProblems.of(CHUNK_DAMAGED, id);
-            }
-            return new ChunkInfo(id, Digest.ofBytes(row.getBytes(1)), row.getInt(2),
-                    Optional.of(Instants.instant(row, 3)).filter(until -> until.isAfter(now)));
-        }, id.uuid(), now);
+        return unlessCorrupt(() -> readInfo(id, now)).orElseThrow(() -> ChunkProblems.of(CHUNK_DAMAGED, id));
     }
 
     @Override
@@ -133,6 +128,47 @@ public final class PostgresChunkStore implements ChunkStore {
     /** Whether a partition exists for chunks stored with this lease term. */
     public boolean isReady(Lease.Term term) {
         return partitions.at(term.until()).isPresent();
+    }
+
+    private Optional<ChunkInfo> readInfo(ChunkId id, Instant now) {
+        return database.first(SELECT_LIVE, row -> {
+            if (row.getBoolean(4)) {
+                throw ChunkProblems.of(CHUNK_DAMAGED, id);
+            }
+            return new ChunkInfo(id, Digest.ofBytes(row.getBytes(1)), row.getInt(2),
+                    Optional.of(Instants.instant(row, 3)).filter(until -> until.isAfter(now)));
+        }, id.uuid(), now);
+    }
+
+    private Optional<Map<ChunkId, GetResult>> read(Collection<ChunkId> ids, Instant now) {
+        return unlessCorrupt(() -> database.autocommit(connection -> new ReadTransaction(connection, now).get(ids)));
+    }
+
+    /** Reads the chunks again one by one, and refuses those that need a damaged page. */
+    private Map<ChunkId, GetResult> getAroundDamage(Collection<ChunkId> ids, Instant now) {
+        Map<ChunkId, GetResult> results = new HashMap<>();
+        for (ChunkId id : ids) {
+            results.putAll(read(List.of(id), now).orElseGet(() -> Map.of(id, refuseAsDamaged(id, now))));
+        }
+        return results;
+    }
+
+    /** The chunk stays unmarked if the damage is in its own row, or in the index that leads there. */
+    private GetResult refuseAsDamaged(ChunkId id, Instant now) {
+        unlessCorrupt(() -> database.update(ReadTransaction.MARK_DAMAGED, now, id.uuid()));
+        return GetResult.refused(CHUNK_DAMAGED);
+    }
+
+    /** Returns empty if PostgreSQL has found corrupt data. */
+    private static <T> Optional<T> unlessCorrupt(Supplier<T> work) {
+        try {
+            return Optional.of(work.get());
+        } catch (SqlFailure failure) {
+            if (!failure.isCorruption()) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> batch, Lease.Term term) {

@@ -33,7 +33,7 @@ final class ReadTransaction {
             SELECT id, digest, size, expiry_partition, leased_until, damaged_at IS NOT NULL, copies, is_pinned
               FROM apidrive.chunk WHERE id %s AND (is_pinned OR leased_until > ?)""".formatted(Columns.AMONG);
     private static final String SELECT_BYTES = "SELECT id, data FROM %s WHERE id " + Columns.AMONG;
-    private static final String MARK_DAMAGED = """
+    static final String MARK_DAMAGED = """
             UPDATE apidrive.chunk SET damaged_at = ? WHERE id = ? AND damaged_at IS NULL""";
 
     private record Row(Digest digest, int size, int copies, Instant leasedUntil, boolean isPinned) {
@@ -98,22 +98,14 @@ final class ReadTransaction {
         return matches;
     }
 
-    /**
-     * Returns bytes by id. Omits chunks whose bytes or whole partition are missing, or that PostgreSQL reports as
-     * corrupt.
-     */
+    /** Returns bytes by id. Omits chunks whose bytes or whole partition are missing. */
     private Map<ChunkId, byte[]> bytes(int partition, Collection<ChunkId> ids) throws SQLException {
         Map<ChunkId, byte[]> bytes = new HashMap<>();
         try {
             Sql.each(connection, SELECT_BYTES.formatted(ExpiryPartitions.table(partition)),
                     row -> bytes.put(Columns.id(row, 1), row.getBytes(2)), Columns.uuids(connection, ids));
         } catch (SQLException e) {
-            SqlFailure failure = new SqlFailure(e);
-            if (failure.isCorruption() && ids.size() > 1) {  // retry one by one to find the intact chunks
-                for (ChunkId id : ids) {
-                    bytes.putAll(bytes(partition, List.of(id)));
-                }
-            } else if (!failure.isCorruption() && !failure.is(SqlFailure.UNDEFINED_TABLE)) {
+            if (!SqlFailure.UNDEFINED_TABLE.equals(e.getSQLState())) {
                 throw e;
             }
         }

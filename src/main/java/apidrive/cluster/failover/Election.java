@@ -50,9 +50,13 @@ final class Election {
         return again.filter(server -> prefersOld).or(() -> standbys.stream().max(rank()));
     }
 
-    /** Positions of different epochs cannot be compared. The numbers of timelines can repeat, and say nothing. */
+    /**
+     * Positions of different epochs cannot be compared. The numbers of timelines can repeat, and say nothing. A
+     * damaged standby wins only if it is ahead, and then hands over.
+     */
     private Comparator<Server> rank() {
         return Comparator.comparingLong(Server::caughtUp).thenComparingLong(Election::position)
+                .thenComparing(server -> !server.isDamaged())
                 .thenComparing(server -> ending.successor().equals(Optional.of(server.id())))
                 .thenComparing(server -> !server.isLeaving());
     }

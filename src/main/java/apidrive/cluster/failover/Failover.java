@@ -22,6 +22,8 @@ public record Failover(Instant at, long epoch, URI from, URI to, Cause cause) {
         /** The primary's node stops cleanly. */
         STOP,
         /** The primary's node is drained. */
-        DRAIN
+        DRAIN,
+        /** The primary's copy has a damaged page. */
+        DAMAGE
     }
 }

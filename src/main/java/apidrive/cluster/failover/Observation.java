@@ -10,12 +10,13 @@ import apidrive.common.wire.NodeId;
  * What a node sees, after it has read the {@link Roster}.
  *
  * @param address   its own
+ * @param pages     of its own copy, since its PostgreSQL last started
  * @param lost      the voters' nodes that have been dead for longer than the heal delay
  * @param forgotten the voters' nodes that are no members of the network
  * @param time      for the list of failovers only; no decision depends on it
  */
-public record Observation(ServerAddress address, Intent intent, LocalServer local, Contact primary, Set<NodeId> lost,
-        Set<NodeId> forgotten, Instant time) {
+public record Observation(ServerAddress address, Intent intent, LocalServer local, Pages pages, Contact primary,
+        Set<NodeId> lost, Set<NodeId> forgotten, Instant time) {
 
     /** What the node's operator wants. */
     public enum Intent { STAY, DRAIN, STOP }

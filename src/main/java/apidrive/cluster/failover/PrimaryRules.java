@@ -55,7 +55,7 @@ final class PrimaryRules {
                 .or(() -> roster.where(server -> server.duty() != Duty.PRIMARY).stream()
                         .flatMap(server -> change(server, seen).stream()).findFirst())
                 .or(() -> canSwitch ? ownSwitch(seen) : Optional.empty())
-                .<Action>map(Propose::new).orElse(Plain.DELETE_OLD_DATA);
+                .<Action>map(Propose::new).orElse(roster.primary().isVerified() ? Plain.DELETE_OLD_DATA : Plain.WAIT);
     }
 
     private void observe(Roster current, LocalServer.Primary primary, long nanos) {
@@ -105,6 +105,9 @@ final class PrimaryRules {
     /** A node that only stops hands over if a standby is left for its successor; otherwise nothing would be gained. */
     private Optional<Roster> ownSwitch(Observation seen) {
         UUID successor = roster.successors().get(0).id();
+        if (roster.primary().isDamaged()) {
+            return Optional.of(roster.withSwitch(Cause.DAMAGE, successor));
+        }
         if (roster.primary().isLeaving()) {
             return Optional.of(roster.withSwitch(Cause.DRAIN, successor));
         }

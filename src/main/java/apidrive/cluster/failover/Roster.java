@@ -80,7 +80,8 @@ public record Roster(long epoch, Phase phase, Protection protection, List<Server
     /** Returns the standbys that a planned switch can choose now. */
     public List<Server> successors() {
         return phase == Phase.OPEN && protection == Protection.FULL
-                ? where(server -> confirms(server) && server.canFollow() && !server.isLeaving()) : List.of();
+                ? where(server -> confirms(server) && server.canFollow() && !server.isLeaving() && !server.isDamaged())
+                : List.of();
     }
 
     /** Asks the primary to hand over to one of the {@link #successors}. It withdraws the request if it cannot. */

@@ -13,9 +13,10 @@ import java.util.UUID;
  * @param suspectsPrimary whether it has lost contact with the primary
  * @param report          the end of its write-ahead log (WAL) in bytes; present only in a closed epoch, after it has
  *                        stopped receiving and replayed all of it
+ * @param pages           as its node has last reported them. A damaged standby stays so until it is cloned again
  */
 public record Server(UUID id, ServerAddress address, Duty duty, long caughtUp, boolean canFollow, boolean isLeaving,
-        boolean suspectsPrimary, OptionalLong report) {
+        boolean suspectsPrimary, OptionalLong report, Pages pages) {
 
     /** What the others rely on a server for. */
     public enum Duty {
@@ -29,12 +30,20 @@ public record Server(UUID id, ServerAddress address, Duty duty, long caughtUp, b
     }
 
     static Server joining(UUID id, ServerAddress address) {
-        return new Server(id, address, Duty.NONE, 0, false, false, false, OptionalLong.empty());
+        return new Server(id, address, Duty.NONE, 0, false, false, false, OptionalLong.empty(), Pages.UNVERIFIED);
     }
 
     /** Whether a failover waits for its report. */
     public boolean isRecordedStandby() {
         return duty == Duty.STANDBY || duty == Duty.RETIRING;
+    }
+
+    public boolean isDamaged() {
+        return pages == Pages.DAMAGED;
+    }
+
+    public boolean isVerified() {
+        return pages == Pages.VERIFIED;
     }
 
     /** Returns its {@code application_name} as a standby. A server that has not read an epoch cannot confirm in it. */
@@ -43,30 +52,34 @@ public record Server(UUID id, ServerAddress address, Duty duty, long caughtUp, b
     }
 
     Server withAddress(ServerAddress next) {
-        return new Server(id, next, duty, caughtUp, canFollow, isLeaving, suspectsPrimary, report);
+        return new Server(id, next, duty, caughtUp, canFollow, isLeaving, suspectsPrimary, report, pages);
     }
 
     Server withDuty(Duty next) {
-        return new Server(id, address, next, caughtUp, canFollow, isLeaving, suspectsPrimary, report);
+        return new Server(id, address, next, caughtUp, canFollow, isLeaving, suspectsPrimary, report, pages);
     }
 
     Server withCaughtUp(long epoch) {
-        return new Server(id, address, duty, epoch, canFollow, isLeaving, suspectsPrimary, report);
+        return new Server(id, address, duty, epoch, canFollow, isLeaving, suspectsPrimary, report, pages);
     }
 
     Server withCanFollow(boolean next) {
-        return new Server(id, address, duty, caughtUp, next, isLeaving, suspectsPrimary, report);
+        return new Server(id, address, duty, caughtUp, next, isLeaving, suspectsPrimary, report, pages);
     }
 
     Server withLeaving(boolean next) {
-        return new Server(id, address, duty, caughtUp, canFollow, next, suspectsPrimary, report);
+        return new Server(id, address, duty, caughtUp, canFollow, next, suspectsPrimary, report, pages);
     }
 
     Server withSuspicion(boolean next) {
-        return new Server(id, address, duty, caughtUp, canFollow, isLeaving, next, report);
+        return new Server(id, address, duty, caughtUp, canFollow, isLeaving, next, report, pages);
+    }
+
+    Server withPages(Pages next) {
+        return new Server(id, address, duty, caughtUp, canFollow, isLeaving, suspectsPrimary, report, next);
     }
 
     Server withReport(OptionalLong next) {
-        return new Server(id, address, duty, caughtUp, canFollow, isLeaving, suspectsPrimary, next);
+        return new Server(id, address, duty, caughtUp, canFollow, isLeaving, suspectsPrimary, next, pages);
     }
 }

@@ -1,6 +1,7 @@
 package apidrive.cluster.failover;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.cluster.failover.Action.Plain;
@@ -41,7 +42,7 @@ final class StandbyRules {
         }
         boolean isOpen = roster.phase() == Phase.OPEN;
         if (isOpen && !own.canFollow() && own.duty() == Duty.NONE && seen.primary().isGood()
-                && seen.intent() != Intent.STOP) {
+                && roster.primary().isVerified() && seen.intent() != Intent.STOP) {
             return Plain.CLONE;
         }
         if (isOpen && own.canFollow() && seen.local() instanceof Standby standby && !standby.followsPrimary()) {
@@ -50,7 +51,8 @@ final class StandbyRules {
         if (seen.local() == Unavailable.DOWN) {
             return Plain.RESTART;
         }
-        return roster.confirms(own) && own.canFollow() && isOpen ? Plain.DELETE_OLD_DATA : Plain.WAIT;
+        boolean isAtWork = roster.confirms(own) && own.canFollow() && isOpen;
+        return isAtWork && own.isVerified() ? Plain.DELETE_OLD_DATA : Plain.WAIT;
     }
 
     /** An epoch is closed only if all standbys agree: one alone may be cut off, and could not promote anyway. */
@@ -67,11 +69,12 @@ final class StandbyRules {
     private Optional<Roster> checkOwnData(Roster roster, Server own, Observation seen, long nanos) {
         isCloned &= !own.canFollow();
         if (isCloned) {
-            return Optional.of(roster.with(own.withCanFollow(true)));
+            return Optional.of(roster.with(own.withCanFollow(true).withPages(Pages.UNVERIFIED)));
         }
         boolean isPrimaryAtWork = roster.phase() == Phase.OPEN && seen.primary().isGood();
         boolean isStreaming = seen.local() instanceof Standby standby && standby.isStreaming();
-        if (needsClone(isPrimaryAtWork && own.canFollow() && !isStreaming, seen.local(), nanos)) {
+        if (needsClone(isPrimaryAtWork && own.canFollow() && !isStreaming, seen.local(), nanos)
+                || isPrimaryAtWork && own.canFollow() && own.isDamaged() && mayLeave(roster, own)) {
             return Optional.of(roster.with(own.withCanFollow(false)));
         }
         Duration waited = notRetired.update(isPrimaryAtWork && !own.canFollow() && own.isRecordedStandby(), nanos);
@@ -79,6 +82,17 @@ final class StandbyRules {
             return Optional.of(roster.with(own.withDuty(Duty.NONE)).withProtection(Protection.PARTIAL));
         }
         return Optional.empty();
+    }
+
+    /**
+     * A damaged standby goes on confirming commits until there is a verified primary to clone, and the other standby,
+     * if there is one, confirms them.
+     */
+    private static boolean mayLeave(Roster roster, Server own) {
+        List<Server> others = Voters.staying(roster).stream()
+                .filter(server -> server.duty() != Duty.PRIMARY && !server.equals(own)).toList();
+        boolean hasOtherConfirmer = others.stream().anyMatch(other -> roster.confirms(other) && other.canFollow());
+        return roster.primary().isVerified() && (others.isEmpty() || hasOtherConfirmer);
     }
 
     /** A recovery that succeeds does not use up the time to connect, or each slow clone would need another. */

@@ -59,7 +59,7 @@ public final class Supervisor {
             silence.update(false, nanos);
             return Plain.RESTART;
         }
-        Roster updated = Voters.update(roster, own, seen);
+        Roster updated = Voters.update(roster, own.withPages(pagesOf(own, seen)), seen);
         if (!updated.equals(roster)) {
             return new Propose(updated);
         }
@@ -88,10 +88,16 @@ public final class Supervisor {
         phase = roster.phase();
     }
 
+    /** Only a clone repairs a standby. A primary that could not hand over may be repaired in place, as by REINDEX. */
+    private static Pages pagesOf(Server own, Observation seen) {
+        boolean isRepaired = seen.local() instanceof Primary && seen.pages() == Pages.VERIFIED;
+        return own.isDamaged() && !isRepaired ? Pages.DAMAGED : seen.pages();
+    }
+
     /** The data of a removed voter is deleted only while the others are known to have all of it. */
     private static Action asNonVoter(Roster roster, Observation seen) {
         boolean isNeedless = roster.phase() == Phase.OPEN && roster.protection() != Protection.PARTIAL
-                && seen.primary().isGood()
+                && seen.primary().isGood() && roster.primary().isVerified()
                 && roster.where(server -> server.address().isSameMachine(seen.address())).isEmpty();
         return isNeedless && seen.local() != Unavailable.MISSING ? Plain.DISCARD : Plain.WAIT;
     }

@@ -15,5 +15,8 @@
  *
  * <p>An old primary whose log has diverged is cloned again, since the embedded PostgreSQL has no {@code pg_rewind}.
  * One that stopped cleanly has the same log as its successor, and only follows.
+ *
+ * <p>A copy counts only while its {@link apidrive.cluster.failover.Pages} verify. A damaged standby is cloned again,
+ * and a damaged primary hands over. Only a verified primary is cloned, and only a verified clone replaces old data.
  */
 package apidrive.cluster.failover;

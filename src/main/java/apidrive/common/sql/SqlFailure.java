@@ -4,6 +4,8 @@ import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.Optional;
 
+import com.google.common.base.Throwables;
+
 /**
  * A statement failed. Its SQLSTATE says why (PostgreSQL manual, appendix A). Neither the message nor the cause
  * contains bound values, so both are safe to log.
@@ -22,6 +24,8 @@ public final class SqlFailure extends RuntimeException {
     private static final String FEATURE_NOT_SUPPORTED = "0A000";
     private static final String CONNECTION_EXCEPTION = "08000";
     private static final String IDLE_IN_TRANSACTION = "25P03";
+    private static final String DATA_CORRUPTED = "XX001";
+    private static final String INDEX_CORRUPTED = "XX002";
 
     private final String sqlState;
     private final boolean hadConnection;
@@ -88,6 +92,12 @@ public final class SqlFailure extends RuntimeException {
             }
         }
         return false;
+    }
+
+    /** Whether {@code thrown} or a cause says that a page of a table (XX001) or of an index (XX002) is damaged. */
+    public static boolean isDamagedPage(Throwable thrown) {
+        return Throwables.getCausalChain(thrown).stream().map(SqlFailure::sqlStateOf)
+                .anyMatch(state -> state.equals(DATA_CORRUPTED) || state.equals(INDEX_CORRUPTED));
     }
 
     private static String sqlStateOf(Throwable thrown) {

@@ -29,12 +29,16 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.sync.DataFingerprint;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares the directory with what this node remembers of it, and commits the node's heartbeat. The first check
  * migrates the schema, and creates the directory of a new drive. For one thread.
  */
 public final class DirectoryCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryCheck.class);
+    private static final String LACKS_CHECKSUMS = "SELECT WHERE current_setting('data_checksums') = 'off'";
     private static final String READ = """
             SELECT id, epoch, COALESCE((SELECT number FROM directory.heartbeat WHERE node = ?), 0), encrypted_key,
                    is_behind, EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time(),
@@ -79,6 +83,7 @@ public final class DirectoryCheck {
     private Decrypted decrypted;  // null until the first success
     private int version;  // of the schema in this build; 0 until it is migrated
     private boolean isCompared;  // with the dumps of the peers
+    private boolean hasMentionedChecksums;
 
     public DirectoryCheck(DirectorySource source, NodeId self, KnownDirectory known, MasterKey masterKey) {
         this.source = source;
@@ -119,6 +124,7 @@ public final class DirectoryCheck {
         if (!isCompared) {  // a node that was restored together with its directory remembers nothing later
             source.compareWithDumps(database);
             isCompared = true;
+            mentionMissingChecksums();
             return check();
         }
         DirectoryCopies copies = DirectoryCopies.read(database);
@@ -128,6 +134,15 @@ public final class DirectoryCheck {
         new DataFingerprint(database).current();  // after a restore, skips ids before this node stores a file
         known.advance(new Position(position.directory(), position.epoch(), heartbeat));
         return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared, copies);
+    }
+
+    /** An embedded directory always has them. Any other is the DBA's to check. */
+    private void mentionMissingChecksums() {
+        if (!hasMentionedChecksums && database.first(LACKS_CHECKSUMS, row -> true).isPresent()) {
+            hasMentionedChecksums = true;
+            LOG.info("The PostgreSQL of the directory has no data checksums, so a damaged page can go unnoticed. "
+                    + "Its DBA can turn them on with pg_checksums.");
+        }
     }
 
     /** Decrypts the directory's key, unless neither it nor the master keys have changed since the last check. */

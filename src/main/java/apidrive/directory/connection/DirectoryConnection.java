@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import apidrive.common.batch.Client;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Database.Workload;
 import apidrive.directory.connection.DirectoryCheck.Passed;
@@ -52,6 +53,7 @@ public final class DirectoryConnection implements AutoCloseable {
 
     private final DirectorySource source;
     private final DirectoryCheck check;
+    private final DamageWatch damage;
     private final ServerConnections connections;
     private final Database database;
     private final ScheduledExecutorService timer =
@@ -63,12 +65,15 @@ public final class DirectoryConnection implements AutoCloseable {
     private volatile Optional<Hold> hold = Optional.empty();
     private final AtomicReference<Server> server = new AtomicReference<>(new Server(Instant.MIN));
     private DirectoryState logged = DirectoryState.UP;
+    private boolean isLoggedAsError;
 
-    public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
+    /** {@code damage} watches all work on the directory, including the checks. */
+    public DirectoryConnection(DirectorySource source, DirectoryCheck check, DamageWatch damage) {
         this.source = source;
         this.check = check;
+        this.damage = damage;
         this.connections = new ServerConnections(source::open);
-        this.database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd)
+        this.database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd).withLimit(damage)
                 .withLimit(new ConnectionShares.Limit(source::shares, this::isUp, Workload.USUAL));
     }
 
@@ -230,7 +235,7 @@ public final class DirectoryConnection implements AutoCloseable {
         Duration pause = INTERVAL;
         try {
             EndedReads reads = server.get().endedReads();
-            Passed passed = check.run();
+            Passed passed = damage.run(check::run);
             if (passed.isShared() && passed.copies().isSynchronous()) {
                 reads.confirm(passed.server());  // by the heartbeat
             }
@@ -301,13 +306,19 @@ public final class DirectoryConnection implements AutoCloseable {
         return passed.isShared() && !source.isInNodeDatabase();
     }
 
+    /** A state that a join or a failover passes through is an error only when it lasts. */
     private void log(DirectoryState state, String cause) {
-        if (state == logged || timer.isShutdown()) {
+        boolean isError = state != DirectoryState.UP
+                && (!state.mayEndByItself() || sinceLastUp().compareTo(LONG_OUTAGE) > 0);
+        if (state == logged && isError == isLoggedAsError || timer.isShutdown()) {
             return;
         }
         logged = state;
+        isLoggedAsError = isError;
         if (state == DirectoryState.UP) {
             LOG.info("the directory can be used again");
+        } else if (!isError) {
+            LOG.warn("waiting for the directory state={} cause={}", state.text(), cause);
         } else {
             LOG.error("{} {} state={} cause={}", state.reason(), state.advice(), state.text(), cause);
         }

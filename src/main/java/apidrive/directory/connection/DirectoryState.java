@@ -63,6 +63,11 @@ public enum DirectoryState {
         return LowerCase.of(name()).replace('_', '-');
     }
 
+    /** Whether an ordinary start, join or failover can pass through this state. */
+    boolean mayEndByItself() {
+        return this == UNREACHABLE || this == NO_MAJORITY || this == NOT_FOUND;
+    }
+
     /** Returns the answer to a request that needs the directory: 503 with {@code Retry-After}. */
     ProblemException refusal() {
         return DIRECTORY_UNAVAILABLE.because(reason + " " + advice, RETRY);

@@ -7,6 +7,7 @@ import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,12 @@ public final class LocalDumps implements DumpHolder {
     public Memory list() {
         return new Memory(database.first(EPOCH, row -> row.getLong(1)).orElse(0L),
                 database.autocommit(connection -> dumps(connection, ALL, MAX_DUMPS)));
+    }
+
+    /** Returns when the newest dump that this node has completely was made. */
+    public Optional<Instant> newestTime() {
+        return list().dumps().entrySet().stream().filter(Map.Entry::getValue).map(dump -> dump.getKey().at())
+                .max(Instant::compareTo);
     }
 
     boolean hasBytes(SignedDump dump) {

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 import apidrive.cluster.failover.DirectoryGroup.View;
+import apidrive.cluster.failover.Pages;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Roster.Phase;
 import apidrive.cluster.failover.Roster.Protection;
@@ -34,7 +35,7 @@ final class TestRoster {
             ServerAddress address =
                     new ServerAddress(node(number), URI.create("http://server-" + number), "", "", 1, "");
             servers[number - 1] = new Server(new UUID(0, number), address, duties[number - 1], epoch, true, false,
-                    false, OptionalLong.empty());
+                    false, OptionalLong.empty(), Pages.VERIFIED);
         }
         return new Roster(epoch, Phase.OPEN, protection, List.of(servers), false, Optional.empty(), List.of());
     }

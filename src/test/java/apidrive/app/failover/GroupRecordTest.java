@@ -12,6 +12,7 @@ import java.util.UUID;
 
 import apidrive.cluster.failover.Failover;
 import apidrive.cluster.failover.Failover.Cause;
+import apidrive.cluster.failover.Pages;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.Server.Duty;
@@ -34,11 +35,11 @@ class GroupRecordTest {
     void reads_every_member_of_a_closed_epoch() {
         List<Server> servers = List.of(
                 new Server(UUID.randomUUID(), address(1, "Zürich"), Duty.PRIMARY, 6, true, false, false,
-                        OptionalLong.of(Long.MAX_VALUE)),
+                        OptionalLong.of(Long.MAX_VALUE), Pages.VERIFIED),
                 new Server(UUID.randomUUID(), address(2, "b"), Duty.STANDBY, 7, false, true, false,
-                        OptionalLong.of(0)),
+                        OptionalLong.of(0), Pages.VERIFIED),
                 new Server(UUID.randomUUID(), address(3, ""), Duty.RETIRING, 0, false, false, true,
-                        OptionalLong.empty()));
+                        OptionalLong.empty(), Pages.VERIFIED));
         Failover past = new Failover(Instant.parse("2030-01-02T03:04:05.678Z"), 7, servers.get(1).address().url(),
                 servers.get(0).address().url(), Cause.FAILURE);
         for (Optional<UUID> successor : List.of(Optional.of(servers.get(1).id()), Optional.<UUID>empty())) {

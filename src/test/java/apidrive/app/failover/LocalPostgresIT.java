@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.app.postgres.PageScan;
 import apidrive.app.postgres.Passwords;
 import apidrive.app.postgres.ReplicatedServer;
 import apidrive.app.postgres.ServerPlan;
 import apidrive.app.postgres.UnpackedPrograms;
 import apidrive.cluster.failover.LocalServer;
+import apidrive.cluster.failover.Pages;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.Server.Duty;
@@ -34,6 +36,7 @@ import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.tls.ServerCertificate;
+import apidrive.testing.PageFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,7 @@ class LocalPostgresIT {
         first.restart(alone);
         first.local.promote(alone.roster());
         first.database().update("CREATE TABLE name (number integer PRIMARY KEY)");
+        first.database().run(PageScan::prepare);
     }
 
     @AfterEach
@@ -113,6 +117,16 @@ class LocalPostgresIT {
                 .isInstanceOf(SQLException.class);
     }
 
+    @Test
+    void a_primary_with_a_damaged_page_cannot_be_cloned() throws Exception {
+        first.local.checkpoint();
+        PageFiles.flipBit(first.database(), "name_pkey");
+
+        assertThatThrownBy(() -> second.cloneAndFollow(record(1, first, second, Roster.Protection.ALONE)))
+                .matches(thrown -> thrown instanceof SQLException failure && PageScan.isDamage(failure));
+        assertThat(second.server.hasData()).isFalse();
+    }
+
     private Path home(String name) throws IOException {
         Path home = folder.resolve(name);
         UnpackedPrograms.copyInto(home);
@@ -148,7 +162,7 @@ class LocalPostgresIT {
         Server entry(Duty duty) {
             ServerAddress address = new ServerAddress(key.id(), URI.create("http://127.0.0.1"), "", "127.0.0.1",
                     server.port(), certificate);
-            return new Server(id, address, duty, 1, true, false, false, OptionalLong.empty());
+            return new Server(id, address, duty, 1, true, false, false, OptionalLong.empty(), Pages.VERIFIED);
         }
 
         Database database() {

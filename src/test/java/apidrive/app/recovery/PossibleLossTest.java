@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
+import apidrive.cluster.failover.Pages;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Roster.Protection;
 import apidrive.cluster.failover.Server;
@@ -52,6 +53,7 @@ class PossibleLossTest {
     private static Server server(Duty duty, long caughtUp) {
         ServerAddress address =
                 new ServerAddress(new NodeId(UUID.randomUUID()), URI.create("http://a"), "", "a", 1, "");
-        return new Server(UUID.randomUUID(), address, duty, caughtUp, true, false, false, OptionalLong.empty());
+        return new Server(UUID.randomUUID(), address, duty, caughtUp, true, false, false, OptionalLong.empty(),
+                Pages.VERIFIED);
     }
 }

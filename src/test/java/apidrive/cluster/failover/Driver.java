@@ -116,8 +116,8 @@ final class Driver {
                 lost.add(node);
             }
         }
-        return new Observation(machine.address, machine.intent, machine.server.observe(roster), probe(roster), lost,
-                world.forgotten, world.time.time());
+        return new Observation(machine.address, machine.intent, machine.server.observe(roster), machine.server.pages,
+                probe(roster), lost, world.forgotten, world.time.time());
     }
 
     private Contact probe(Roster roster) {

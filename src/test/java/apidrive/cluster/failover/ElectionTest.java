@@ -58,6 +58,15 @@ class ElectionTest {
         assertThat(next.recordedStandbys()).hasSize(2).allMatch(Server::canFollow).allMatch(next::confirms);
     }
 
+    @Test
+    void a_damaged_standby_wins_only_if_it_is_ahead() {
+        Server damaged = server(Duty.STANDBY, 100).withPages(Pages.DAMAGED);
+        Roster closed = open.with(damaged).closed(RESTART);
+
+        assertThat(decide(closed.with(server(Duty.STANDBY, 100))).orElseThrow().primary().isDamaged()).isFalse();
+        assertThat(decide(closed.with(server(Duty.STANDBY, 99))).orElseThrow().primary().isDamaged()).isTrue();
+    }
+
     private static Optional<Roster> decide(Roster closed) {
         return new Election(closed).decide(Duration.ofMinutes(1), Instant.EPOCH);
     }
@@ -65,6 +74,6 @@ class ElectionTest {
     private static Server server(Duty duty, long position) {
         UUID id = UUID.randomUUID();
         ServerAddress address = new ServerAddress(new NodeId(id), URI.create("http://" + id), "", "host", 5432, "");
-        return new Server(id, address, duty, 1, true, false, false, OptionalLong.of(position));
+        return new Server(id, address, duty, 1, true, false, false, OptionalLong.of(position), Pages.VERIFIED);
     }
 }

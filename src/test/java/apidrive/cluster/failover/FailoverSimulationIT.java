@@ -38,7 +38,7 @@ class FailoverSimulationIT {
 
         assertThat(counts).containsKeys("epoch closed by FAILURE", "epoch closed by RESTART", "epoch closed by SWITCH",
                 "epoch closed by STOP", "epoch closed by DRAIN", "voter removed", "last standby removed",
-                "bearable loss", "unbearable loss");
+                "bearable loss", "unbearable loss", "epoch closed by DAMAGE", "damaged copy cloned again");
     }
 
     @ParameterizedTest

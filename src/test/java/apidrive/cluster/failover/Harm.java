@@ -12,6 +12,8 @@ enum Harm {
     UNPROTECTED_COMMIT,
     /** A standby that the roster relies on follows a log of which its own is no prefix. */
     DIVERGED_STANDBY,
+    /** A damaged copy takes the place of another. */
+    SPREAD_DAMAGE,
     /** A majority of the voters has forgotten a change of the roster. */
     FORGOTTEN_ROSTER,
     /** An epoch ends without a fault, and without a request. */

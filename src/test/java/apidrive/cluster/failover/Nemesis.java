@@ -72,6 +72,7 @@ final class Nemesis {
             case SLOW_RECEIVE -> server.slowReceiveUntil = until;
             case SLOW_REPLAY -> server.slowReplayUntil = until;
             case DROP_WAL -> server.keptFrom = server.flushed;
+            case FLIP_BIT -> server.isDamaged = server.log != null;
             case LOSE_DATA -> destroy(machine, server::deleteData, until);
             case LOSE_RAFT_STATE -> destroy(machine, machine::loseRaftState, until);
             case LOSE_DISK -> destroy(machine, machine::loseDisk, until);

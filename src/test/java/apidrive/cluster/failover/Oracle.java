@@ -78,6 +78,21 @@ final class Oracle {
         }
     }
 
+    void checkClone(Machine from, Machine to) {
+        if (from.server.isDamaged) {
+            report(Harm.SPREAD_DAMAGE, "machine " + to.index + " uses a clone of machine " + from.index);
+        }
+        if (to.server.isDamaged) {
+            count("damaged copy cloned again");
+        }
+    }
+
+    void checkReplacement(Machine machine) {
+        if (machine.server.isDamagedClone) {
+            report(Harm.SPREAD_DAMAGE, "machine " + machine.index + " deletes its old data for a damaged clone");
+        }
+    }
+
     void checkDeletion(Runnable deletion) {
         boolean hadCopy = hasCopy();
         deletion.run();

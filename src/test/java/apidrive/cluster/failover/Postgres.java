@@ -10,6 +10,11 @@ final class Postgres {
     Log log;
     /** The data that a clone has set aside, or null. */
     Log setAside;
+    /** Whether a page of the data is damaged, and whether the data came with that damage. */
+    boolean isDamaged;
+    boolean isDamagedClone;
+    /** What its node has found out about that since the process started. */
+    Pages pages = Pages.UNVERIFIED;
     long flushed;
     /** Earlier WAL is no longer kept for standbys. */
     long keptFrom;
@@ -45,12 +50,14 @@ final class Postgres {
                 promote(0, new Confirmers(false, Set.of()));
             }
             work();
+            later(world.delay(1_000, 10_000), this::scan);
         });
     }
 
     /** Ends the process. The operating system still has what is not flushed. */
     void stop() {
         run++;
+        pages = Pages.UNVERIFIED;
         isStarting = false;
         standby = null;
         primary = null;
@@ -116,6 +123,11 @@ final class Postgres {
                 later(frozenUntil - world.now(), step);
             }
         });
+    }
+
+    private void scan() {
+        pages = isDamaged ? Pages.DAMAGED : Pages.VERIFIED;
+        later(world.time.between(1_000, 15_000), this::scan);
     }
 
     private void work() {

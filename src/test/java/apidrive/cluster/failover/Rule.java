@@ -3,6 +3,7 @@ package apidrive.cluster.failover;
 import static apidrive.cluster.failover.Event.CUT_LINK;
 import static apidrive.cluster.failover.Event.CUT_ONE_WAY;
 import static apidrive.cluster.failover.Event.CUT_POWER;
+import static apidrive.cluster.failover.Event.FLIP_BIT;
 import static apidrive.cluster.failover.Event.ISOLATE;
 import static apidrive.cluster.failover.Event.KILL_JAVA;
 import static apidrive.cluster.failover.Event.KILL_POSTGRES;
@@ -28,6 +29,8 @@ enum Rule {
     NEVER_COMMIT_ASYNCHRONOUSLY(Harm.LOST_COMMIT, ISOLATE),
     START_AS_A_STANDBY(Harm.DIVERGED_STANDBY, CUT_POWER),
     CLONE_A_DIVERGED_PRIMARY(Harm.DIVERGED_STANDBY, ISOLATE),
+    VERIFY_THE_PRIMARY_FOR_EACH_CLONE(Harm.SPREAD_DAMAGE, FLIP_BIT, CUT_POWER),
+    VERIFY_A_CLONE_BEFORE_DELETING_OLD_DATA(Harm.SPREAD_DAMAGE, FLIP_BIT, CUT_POWER),
     NEW_IDENTITY_AFTER_LOST_STATE(Harm.FORGOTTEN_ROSTER, LOSE_RAFT_STATE, CUT_ONE_WAY);
 
     final Harm prevents;

@@ -11,6 +11,10 @@ import apidrive.cluster.failover.Server.Duty;
 /** Turns an action of the real supervisor into that of a supervisor which lacks one {@link Rule}. */
 record RuleBreaker(Roster roster, Machine machine, Observation seen) {
     Action rewrite(Rule missing, Action action) {
+        if (missing == Rule.VERIFY_A_CLONE_BEFORE_DELETING_OLD_DATA && action == Action.Plain.WAIT
+                && roster.server(machine.id).filter(roster::confirms).isPresent()) {
+            return Action.Plain.DELETE_OLD_DATA;
+        }
         Roster next = action instanceof Propose proposal ? proposal.next() : roster;
         boolean elects = next.epoch() > roster.epoch();
         Roster changed = switch (missing) {

@@ -53,7 +53,8 @@ final class Simulation {
     }
 
     private static boolean isIntact(World world, Server server) {
-        return world.machineOf(server).id.equals(server.id()) && world.machineOf(server).server.log != null;
+        Machine machine = world.machineOf(server);
+        return machine.id.equals(server.id()) && machine.server.log != null && !machine.server.isDamaged;
     }
 
     /** Each history has only some kinds of events, so that these meet each other often. */
@@ -74,6 +75,7 @@ final class Simulation {
                         .filter(event -> time.chance(share)).toList();
         world.trouble = isFaultless || time.chance(0.3) ? 0 : time.random.nextDouble() / 6;
         world.oracle.hasSeenFault = world.trouble > 0;
+        world.hasBadDisks = events.contains(Event.FLIP_BIT);
         new Nemesis(world, events, FAULT_TIME).start();
         time.run(FAULT_TIME);
         world.trouble = 0;
@@ -84,7 +86,7 @@ final class Simulation {
         while (world.now() - wellSince < STABLE_TIME) {
             time.run(world.now() + 500);
             wellSince = isWell() ? wellSince : world.now();
-            if (world.oracle.isBeyondRepair && world.now() > FAULT_TIME + RECOVERY_TIME / 6) {
+            if ((world.oracle.isBeyondRepair || needsRestore()) && world.now() > FAULT_TIME + RECOVERY_TIME / 6) {
                 return 0;
             }
             if (wellSince > FAULT_TIME + RECOVERY_TIME) {
@@ -92,6 +94,13 @@ final class Simulation {
             }
         }
         return wellSince - FAULT_TIME;
+    }
+
+    /** Whether the primary is damaged, and no good copy can catch up with it. */
+    private boolean needsRestore() {
+        Roster roster = world.register.current();
+        return world.machineOf(roster.primary()).server.isDamaged && Voters.staying(roster).stream()
+                .noneMatch(server -> isIntact(world, server) && server.canFollow());
     }
 
     private boolean isWell() {

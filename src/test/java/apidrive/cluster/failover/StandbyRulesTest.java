@@ -53,7 +53,7 @@ class StandbyRulesTest {
 
     /** Shows the rules this server once a second, and returns their last action. */
     private Action observe(LocalServer local, int seconds) {
-        Observation seen = new Observation(own.address(), Observation.Intent.STAY, local,
+        Observation seen = new Observation(own.address(), Observation.Intent.STAY, local, Pages.VERIFIED,
                 new Observation.Contact(Duration.ZERO, Duration.ZERO), Set.of(), Set.of(), Instant.EPOCH);
         Action last = null;
         for (int second = 0; second < seconds; second++) {

@@ -35,6 +35,7 @@ record Step(World world, Machine machine, Roster roster, Runnable done) {
         if (action == Plain.DISCARD) {
             world.oracle.checkDeletion(server::deleteData);
         } else if (action == Plain.DELETE_OLD_DATA && server.setAside != null) {
+            world.oracle.checkReplacement(machine);
             world.oracle.checkDeletion(() -> server.setAside = null);
         } else if (action == Plain.SET_CONFIRMERS && server.answers() && server.primary != null) {
             server.primary.set(roster.confirmers());
@@ -83,6 +84,12 @@ record Step(World world, Machine machine, Roster roster, Runnable done) {
                 done.run();
                 return;
             }
+            if (from.server.isDamaged && !world.lacks(Rule.VERIFY_THE_PRIMARY_FOR_EACH_CLONE)) {
+                from.server.pages = Pages.DAMAGED;
+                done.run();
+                return;
+            }
+            world.oracle.checkClone(from, machine);
             Log copy = from.server.durableLog();
             Postgres server = machine.server;
             server.stop();
@@ -92,6 +99,8 @@ record Step(World world, Machine machine, Roster roster, Runnable done) {
             });
             machine.later(world.delay(50, 2_000), () -> {
                 server.install(copy);
+                server.isDamagedClone = world.hasTrouble() && world.hasBadDisks;
+                server.isDamaged = server.isDamagedClone;
                 onCloned.run();
                 done.run();
             });

@@ -22,6 +22,8 @@ final class World {
     final Register register = new Register(this);
     /** The probability that a message, a setting or a step is late, or that an action fails. */
     double trouble;
+    /** Whether a clone can be damaged while it is written. */
+    boolean hasBadDisks;
     private final long[][] cutUntil = new long[MAX_MACHINES][MAX_MACHINES];
     private long lastId;
 
@@ -82,7 +84,7 @@ final class World {
 
     private static String describe(Server server) {
         return server.address().port() + "#" + server.id().getLeastSignificantBits() + " " + server.duty() + " "
-                + server.caughtUp() + (server.canFollow() ? "" : " needs-clone")
+                + server.caughtUp() + (server.canFollow() ? "" : " needs-clone") + " " + server.pages()
                 + (server.isLeaving() ? " leaving" : "") + (server.suspectsPrimary() ? " suspects" : "")
                 + (server.report().isPresent() ? " at " + server.report().getAsLong() : "");
     }

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.common.config.KeyRing;
+import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
@@ -18,7 +19,8 @@ import apidrive.testing.TestDatabase;
 record SameDatabase(TestDatabase database, DataSource pool, ConnectionShares shares) implements DirectorySource {
     DirectoryConnection connect(NodeId node) {
         DirectoryConnection directory = new DirectoryConnection(this, new DirectoryCheck(this, node,
-                new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))));
+                new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))),
+                new DamageWatch(cause -> { }));
         directory.start();
         return directory;
     }

@@ -1,0 +1,57 @@
+package apidrive.app.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.cluster.failover.DirectoryGroup.View;
+import apidrive.cluster.failover.Pages;
+import apidrive.cluster.failover.Roster;
+import apidrive.cluster.failover.Roster.Phase;
+import apidrive.cluster.failover.Roster.Protection;
+import apidrive.cluster.failover.Server;
+import apidrive.cluster.failover.Server.Duty;
+import apidrive.cluster.failover.ServerAddress;
+import apidrive.common.health.Check;
+import apidrive.common.health.Result;
+import apidrive.common.wire.NodeId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PageReportTest {
+    private final PageReport report =
+            new PageReport(() -> Optional.of(Instant.EPOCH), () -> Optional.of("that of last night"));
+
+    @Test
+    void a_lone_damaged_directory_names_its_dump_and_backup() {
+        Check check = report.ofLone(Pages.DAMAGED, Optional.empty());
+
+        assertThat(check.result()).isEqualTo(Result.CRITICAL);
+        assertThat(check.advice()).contains("1970-01-01T00:00:00Z", "apidrive directory restore", "last night");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VERIFIED, VERIFIED, STANDBY, OK", "VERIFIED, UNVERIFIED, STANDBY, UNKNOWN",
+        "VERIFIED, VERIFIED, NONE, UNKNOWN", "VERIFIED, DAMAGED, STANDBY, WARNING",
+        "DAMAGED, VERIFIED, STANDBY, WARNING", "DAMAGED, DAMAGED, STANDBY, CRITICAL"})
+    void a_group_is_ok_only_while_all_copies_are_verified(Pages primary, Pages other, Duty duty, Result expected) {
+        Roster roster = new Roster(1, Phase.OPEN, Protection.FULL,
+                List.of(server(Duty.PRIMARY, primary), server(duty, other)), false, Optional.empty(), List.of());
+
+        assertThat(report.ofGroup(new View(roster, Set.of(), true, Set.of()), Optional.empty()).result())
+                .isEqualTo(expected);
+    }
+
+    private static Server server(Duty duty, Pages pages) {
+        UUID id = UUID.randomUUID();
+        ServerAddress address = new ServerAddress(new NodeId(id), URI.create("http://" + id), "", "", 1, "");
+        return new Server(id, address, duty, 1, true, false, false, OptionalLong.empty(), pages);
+    }
+}
