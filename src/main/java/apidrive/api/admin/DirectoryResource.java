@@ -52,7 +52,7 @@ public final class DirectoryResource {
     }
 
     private static List<Document> servers(GroupStatus group) {
-        return group.roster().servers().stream().map(server -> new Document()
+        return group.listed().stream().map(server -> new Document()
                 .with("Id", server.address().node().toString()).with("Url", server.address().url().toString())
                 .with("Part", LowerCase.of(group.part(server).name()))
                 .with("LagBytes", group.lag(server).orElse(null)).with("Leaving", server.isLeaving())

@@ -1,16 +1,23 @@
 package apidrive.api.admin;
 
+import java.net.URI;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import apidrive.cluster.failover.DirectoryGroup.View;
 import apidrive.cluster.failover.Failover.Cause;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.Server.Duty;
+import apidrive.cluster.membership.member.Member;
+import apidrive.cluster.membership.member.ObservedState;
 import apidrive.common.wire.NodeId;
 
 /**
@@ -23,6 +30,18 @@ import apidrive.common.wire.NodeId;
 public record GroupStatus(View view, Map<String, Long> lags, Predicate<NodeId> isAlive) {
     /** What a voter does for the directory. */
     enum Part { PRIMARY, STANDBY, JOINING, NONE }
+
+    /**
+     * Returns the status with what gossip knows of each node. A node that has to clone may be too new
+     * or too busy for gossip, and nothing relies on it yet. So it is away only once it is declared dead.
+     */
+    static GroupStatus of(View view, Map<String, Long> lags, Function<NodeId, Optional<Member>> members) {
+        Set<NodeId> joining = view.roster().servers().stream().filter(GroupStatus::isJoining)
+                .map(server -> server.address().node()).collect(Collectors.toSet());
+        return new GroupStatus(view, lags, node -> members.apply(node).map(member -> member.reachable()
+                && (member.observed() == ObservedState.ALIVE || joining.contains(node)))
+                .orElse(joining.contains(node)));
+    }
 
     /** The bytes that the slowest standby has yet to replay; empty if none streams. */
     public Optional<Long> maxLag() {
@@ -42,6 +61,14 @@ public record GroupStatus(View view, Map<String, Long> lags, Predicate<NodeId> i
     /** Returns the voters that are not being removed. */
     List<Server> staying() {
         return roster().servers().stream().filter(server -> !server.isLeaving()).toList();
+    }
+
+    /** Returns one voter for each URL: one that is being replaced there is left out. */
+    List<Server> listed() {
+        Map<URI, Server> byUrl = new LinkedHashMap<>();
+        roster().servers().forEach(server -> byUrl.merge(server.address().url(), server,
+                (earlier, later) -> earlier.isLeaving() ? later : earlier));
+        return List.copyOf(byUrl.values());
     }
 
     Part part(Server server) {
@@ -67,6 +94,10 @@ public record GroupStatus(View view, Map<String, Long> lags, Predicate<NodeId> i
     boolean isAtWork(Server server) {
         return view.voters().contains(server.id())
                 && (part(server) == Part.PRIMARY || part(server) == Part.STANDBY && lag(server).isPresent());
+    }
+
+    private static boolean isJoining(Server server) {
+        return server.duty() == Duty.NONE && !server.isLeaving() && (server.caughtUp() == 0 || !server.canFollow());
     }
 
     /** Returns the URL of its node without the scheme. */

@@ -43,7 +43,7 @@ public final class SafetyMonitor {
     /** Empty unless the directory is embedded, and has had a second full node. */
     public Optional<GroupStatus> group() {
         Map<String, Long> lags = directory.copies().map(DirectoryCopies::lags).orElse(Map.of());
-        return group.view().map(view -> new GroupStatus(view, lags, this::isAlive));
+        return group.view().map(view -> GroupStatus.of(view, lags, members::find));
     }
 
     /** Checks the copies of names and accounts. Throws DIRECTORY_UNAVAILABLE while the directory is away. */
