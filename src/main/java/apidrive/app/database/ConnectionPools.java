@@ -1,11 +1,14 @@
 package apidrive.app.database;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -36,6 +39,16 @@ public final class ConnectionPools implements AutoCloseable {
     private static final String LOCK_TIMEOUT = "SET lock_timeout = '60s'";
     /** A node that is frozen in a transaction must not keep its locks in the directory. */
     private static final String IDLE_TIMEOUT = "SET idle_in_transaction_session_timeout = '10s'";
+    /**
+     * These warn of each connection that a failover ends, with a stack trace or with advice about maxLifetime. The
+     * node logs an outage itself. The strong references preserve the levels.
+     */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("com.zaxxer.hikari.pool.PoolBase"),
+            Logger.getLogger("com.zaxxer.hikari.pool.ProxyConnection"));
+
+    static {
+        NOISY_LOGGERS.stream().filter(log -> log.getLevel() == null).forEach(log -> log.setLevel(Level.SEVERE));
+    }
 
     private final Optional<NodeConfig.Jdbc> address;
     private final DataSource runner;

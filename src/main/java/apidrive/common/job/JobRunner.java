@@ -13,7 +13,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
+import apidrive.common.sql.SqlFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -168,12 +170,23 @@ public final class JobRunner implements AutoCloseable {
             } catch (RuntimeException | Error e) {
                 status = status.withFailure(Duration.ofNanos(System.nanoTime() - startNanos), e);
                 if (!Outage.logIfOutage(e) && !DIRECTORY_UNAVAILABLE.matches(e)) {  // the node has logged that once
-                    LOG.warn("job failed name={} retry_after={}", job.name(), pause, e);
+                    logFailure(e);
                 }
                 wait = pause;
                 pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
             }
             schedule(wait);
+        }
+
+        /** Only a failure that may be a bug gets a stack trace. */
+        private void logFailure(Throwable failure) {
+            boolean isExpected = failure instanceof ProblemException || failure instanceof SqlFailure sql
+                    && (sql.isOutage() || sql.is(SqlFailure.LOCK_NOT_AVAILABLE) || SqlFailure.isDamagedPage(sql));
+            if (isExpected) {
+                LOG.warn("job failed name={} retry_after={} cause={}", job.name(), pause, failure.getMessage());
+            } else {
+                LOG.warn("job failed name={} retry_after={}", job.name(), pause, failure);
+            }
         }
 
         private synchronized boolean tryStart(Instant now) {
