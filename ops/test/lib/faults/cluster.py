@@ -53,6 +53,11 @@ class Cluster:
         for machine in others:
             self.await_ready(machine)
         self.await_healed()
+        if noise := self.noise():
+            raise Failed(f"the joins were not quiet: {min(noise)}")
+
+    def noise(self):
+        return {lines for machine in self.machines for lines in machine.noise()}
 
     def start(self, machine):
         """Starts a node. One with an empty disk joins with a new token, if there is a drive."""

@@ -19,6 +19,8 @@ SKIP_WAL = "SELECT pg_create_restore_point('skip'), pg_switch_wal() FROM generat
 BLOCK_JOBS = ["BEGIN", "LOCK directory.job_lock", f"SELECT pg_sleep({HEAL_SECONDS})"]
 JOB_SECONDS = 2  # a node without the lock asks for it every second
 SENDER_SECONDS = 11  # by then a primary has given up on a silent standby
+CONSTANT_RELATIONS = ["pg_ts_parser", "pg_ts_parser_prsname_index"]  # no change ever overwrites their pages
+EVICT_PAGES = ["\\connect postgres\nSELECT pg_buffercache_evict_all()"]
 
 
 def victim(round):
@@ -126,6 +128,41 @@ def damage(round):
     """Overwrites files of a standby with noise."""
     round.damage(round.standby, round.random.choice(list(DAMAGES)))
     round.survive()
+
+
+@contextlib.contextmanager
+def expecting_clone(machine):
+    before = machine.count_logged("directory cloned")
+    yield
+    wait_for("a new clone", lambda: machine.count_logged("directory cloned") == before and "none ended", HEAL_SECONDS)
+
+
+def flip_bit(round):
+    """Flips a bit in a table or index of any copy, and kills its PostgreSQL. The copy must be cloned again."""
+    machine, relation = round.random.choice([round.primary, round.standby]), round.random.choice(CONSTANT_RELATIONS)
+    round.tell(f"flip a bit in {relation}")
+    with expecting_clone(machine):
+        machine.flip_bit(machine.sql([f"SELECT pg_relation_filepath('{relation}')"]))
+        round.kill(machine, "PostgreSQL")
+
+
+def flip_used_bit(round):
+    """Flips a bit in a page of the running primary that all nodes read. It must hand over, and be cloned again."""
+    machine = round.primary
+    round.tell(f"flip a bit of {round.name(machine)}")
+    file = machine.sql(["SELECT pg_relation_filepath('directory.identity')"])
+    before = machine.count_logged("damaged page")
+
+    def unnoticed():  # PostgreSQL may overwrite the page, or keep it in memory
+        if machine.count_logged("damaged page") > before:
+            return None
+        machine.flip_bit(file)
+        with contextlib.suppress(Failed):  # the session ends with the primary
+            machine.sql(EVICT_PAGES)
+        return "the node has logged none"
+
+    with expecting_clone(machine):
+        wait_for("a report of the damage", unnoticed, HEAL_SECONDS, poll_seconds=1)
 
 
 def far_behind(round):
@@ -261,6 +298,8 @@ SHARES = {
     destroy: 1,
     destroy_raft: 1,
     damage: 2,
+    flip_bit: 2,
+    flip_used_bit: 1,
     far_behind: 1,
     fill_disk: 1,
     drain: 1,
@@ -276,7 +315,8 @@ SHARES = {
 # These destroy a disk or allow no failed request, so the chunks of an earlier loss must be repaired first.
 NEED_ALL_COPIES = [during_failover, during_clone, destroy, drain, restart_all, rclone, rclone_primary, replace_voter]
 NEED_NAMESPACES = [cut, cut_one_way, cut_one_link, fill_disk]
-QUICK = [switch_busy, freeze_primary, rclone_primary]
+ORDINARY = [kill_primary, destroy, rclone_primary, switch]  # these must log no error and no stack trace
+QUICK = [switch_busy, flip_used_bit, freeze_primary, rclone_primary]
 
 
 def possible(can_cut, nodes):

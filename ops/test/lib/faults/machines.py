@@ -27,6 +27,8 @@ EXCERPT_LINES = 6
 PARTS = ["JVM", "PostgreSQL", "machine"]  # "PostgreSQL" is the directory's server
 # Files of the directory's server that can be overwritten with noise.
 DAMAGES = {"control file": "global/pg_control", "WAL": "pg_wal/0*", "tables": "base/*/[0-9]*"}
+UNUSED_BYTE = 4000  # of a page that is almost empty
+NOISE = re.compile(r"^.*(?: SEVERE |maxLifetime).*|^\d{4}-.*\n.*\n\tat .*", re.M)
 
 
 class Machine:
@@ -118,15 +120,16 @@ class Machine:
         self.jvm = None
 
     def sql(self, statements):
-        """Runs statements on the directory's server, as its superuser."""
+        """Runs statements on the directory's server, as its superuser. Returns their output."""
         lines = (self.data / "directory/database.passwords").read_text().splitlines()
         password = next(line.split("=")[1] for line in lines if line.startswith("postgres="))
         address = f"host=127.0.0.1 port={self.port + DIRECTORY_PORT_OFFSET} user=postgres dbname=apidrive"
-        command = [*self.prefix, "psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-o", os.devnull, address]
+        command = [*self.prefix, "psql", "-XqAt", "-v", "ON_ERROR_STOP=1", address]
         environment = os.environ | {"PGPASSWORD": password}
         result = subprocess.run(command, input=";\n".join(statements), text=True, env=environment, capture_output=True)
         if result.returncode:
             raise Failed(f"psql has failed on {self.name}: {result.stderr}")
+        return result.stdout.strip()
 
     def is_cloning(self):
         return (self.data / "directory/draft").exists()
@@ -161,6 +164,19 @@ class Machine:
             with contextlib.suppress(FileNotFoundError), open(file, "r+b") as opened:
                 opened.write(os.urandom(file.stat().st_size))
         self.kill("PostgreSQL")
+
+    def flip_bit(self, file):
+        """Sets a bit in the first page of a table or index. Only the page's checksum shows that."""
+        with open(self.directory_data / file, "r+b") as opened:
+            opened.seek(UNUSED_BYTE)
+            opened.write(b"\x01")
+
+    def count_logged(self, text):
+        return self.log.read_text(errors="replace").count(text)
+
+    def noise(self):
+        """Returns the errors, stack traces and misleading advice in the log."""
+        return [f"{self.name} has logged {lines}" for lines in NOISE.findall(self.log.read_text(errors="replace"))]
 
     def fill_disk(self, is_over):
         """Takes all free space, and all that becomes free, until the event `is_over` is set."""

@@ -128,9 +128,9 @@ class Round:
         self.clients.avoided.clear()
         self.await_writes()
 
-    def play(self, kind, needs_all_copies):
+    def play(self, kind, needs_all_copies, is_ordinary):
         self.cluster.note(f"round {self.number}: {kind.__name__}")
-        epoch = self.cluster.epoch
+        epoch, noise = self.cluster.epoch, self.cluster.noise()
         self.clients.start(self.number)
         ended = None
         try:
@@ -143,6 +143,8 @@ class Round:
             self.cluster.note("all has healed")
             self.faults += self.clients.finish() + self.wrong_answers()
             self.cluster.await_healed()
+            if is_ordinary:
+                self.faults += sorted(self.cluster.noise() - noise)
             is_healed = True
         except (Failed, TimeoutError) as error:
             ended, is_healed = ended or time.time(), False
