@@ -14,6 +14,7 @@ import { addServer, forget } from '../servers/dialogs.js';
 
 const GUIDE = ['What to do', '../docs/health.html#what-to-do'];
 const STORAGE_GUIDE = ['What to do', '../docs/storage.html#when-a-store-fails'];
+const PAGES_GUIDE = ['What to do', '../docs/damaged-pages.html'];
 const REPAIRS = ['Show repairs', '#diagnostics/repair'];
 const SERVERS = ['Show servers', '#servers'];
 const PILLS = { ok: 'pill', warning: 'pill warm', unknown: 'pill faint', critical: 'pill bad' };
@@ -68,6 +69,8 @@ function actionsOf({ here, repair, servers = [] }, tools) {
     slots: [free, add],
     servers: [dead.length === 1 ? ['Forget it', () => forget(dead[0], tools)] : SERVERS],
     reports: [SERVERS],
+    'directory-pages': [PAGES_GUIDE],
+    'chunk-pages': [PAGES_GUIDE],
     chunks: [REPAIRS],
     copies: [repair && repair.Copies.Possible < repair.Copies.Wanted ? add : REPAIRS],
     pieces: [STORAGE_GUIDE],

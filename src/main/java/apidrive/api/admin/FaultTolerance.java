@@ -104,6 +104,11 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
             return Optional.of(GroupStatus.name(closed.get()) + " could not take over, because this server cannot "
                     + "reach its port " + closed.get().address().port() + ". Open that port in the firewall.");
         }
+        Optional<Server> unverified = staying.stream().filter(server -> !server.isVerified()).findFirst();
+        if (unverified.isPresent()) {
+            return Optional.of("the copy of the directory on " + GroupStatus.name(unverified.get())
+                    + (unverified.get().isDamaged() ? " has a damaged page." : " has yet to be verified."));
+        }
         boolean isSettled = roster.phase() == Phase.OPEN && roster.protection() == Protection.FULL
                 && roster.ending().isEmpty() && roster.servers().size() == VOTERS
                 && status.view().voters().size() == VOTERS;

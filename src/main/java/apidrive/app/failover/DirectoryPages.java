@@ -37,7 +37,7 @@ public final class DirectoryPages {
 
     /** Also logs a result that has become critical, because the damage may keep administrators from signing in. */
     public Check check(PageReport report) {
-        Check check = describe(report);
+        Check check = describe(report).olderBy(scan.age());
         boolean wasCritical = isCritical.getAndSet(check.result() == Result.CRITICAL);
         if (check.result() == Result.CRITICAL && !wasCritical) {
             LOG.error("{}. {}", check.reason(), check.advice());

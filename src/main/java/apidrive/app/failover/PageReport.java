@@ -40,10 +40,11 @@ public record PageReport(Supplier<Optional<Instant>> lastDump, Supplier<Optional
         if (!damaged.isEmpty()) {
             return ofDamage(roster, "The copy of the directory on " + names(damaged) + " has a damaged page");
         }
-        // A node that is away cannot withdraw its last report.
-        List<Server> unverified = copies.stream().filter(server -> !server.isVerified() || !view.hasMajority()
-                || !server.equals(roster.primary()) && !roster.confirms(server)).toList();
-        return unverified.isEmpty() ? Check.ok("The pages of all copies of the directory match their checksums")
+        // The copy of a node that is away or joining is not in use; the checks of servers and names report that.
+        List<Server> unverified = copies.stream()
+                .filter(server -> server.equals(roster.primary()) || roster.confirms(server))
+                .filter(server -> !server.isVerified() || !view.hasMajority()).toList();
+        return unverified.isEmpty() ? Check.ok("The pages of the directory match their checksums in all copies in use")
                 : unverified(names(unverified), failure);
     }
 

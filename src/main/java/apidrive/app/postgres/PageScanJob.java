@@ -74,6 +74,11 @@ public final class PageScanJob implements Job {
                 ? Pages.VERIFIED : Pages.UNVERIFIED;
     }
 
+    /** Returns the age of that knowledge; zero if there is none. */
+    public Duration age() {
+        return current().map(finding -> Duration.ofNanos(nanos.getAsLong() - finding.nanos())).orElse(Duration.ZERO);
+    }
+
     /** Returns why the last step could not read the pages; empty if it could. */
     public Optional<String> failure() {
         return failure;

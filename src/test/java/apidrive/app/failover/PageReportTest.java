@@ -39,9 +39,9 @@ class PageReportTest {
 
     @ParameterizedTest
     @CsvSource({"VERIFIED, VERIFIED, STANDBY, OK", "VERIFIED, UNVERIFIED, STANDBY, UNKNOWN",
-        "VERIFIED, VERIFIED, NONE, UNKNOWN", "VERIFIED, DAMAGED, STANDBY, WARNING",
+        "VERIFIED, UNVERIFIED, NONE, OK", "VERIFIED, DAMAGED, STANDBY, WARNING",
         "DAMAGED, VERIFIED, STANDBY, WARNING", "DAMAGED, DAMAGED, STANDBY, CRITICAL"})
-    void a_group_is_ok_only_while_all_copies_are_verified(Pages primary, Pages other, Duty duty, Result expected) {
+    void a_group_is_ok_while_the_copies_in_use_are_verified(Pages primary, Pages other, Duty duty, Result expected) {
         Roster roster = new Roster(1, Phase.OPEN, Protection.FULL,
                 List.of(server(Duty.PRIMARY, primary), server(duty, other)), false, Optional.empty(), List.of());
 
