@@ -17,6 +17,7 @@ import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.files.Download;
 import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestClient;
 import apidrive.testing.Thorough;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code put --object} and {@code get ROOT} through a real node. */
 class ObjectCommandsTest {
     private static final byte[] DATA = Cli.bytes(3_000_000, 12);
+    private static final ChunkId NEVER_STORED = Chunk.of(Cli.bytes(100, 404_404)).id();
     @Shared
     private static TestNode node;
 
@@ -56,7 +58,7 @@ class ObjectCommandsTest {
         String server = "--server=127.0.0.1:1";
 
         assertThat(List.of(Cli.run("put", file, server), Cli.run("put", "--object", file, server),
-                Cli.run("get", Chunk.of(new byte[] {1}).id(), server), Cli.run("get", "127.0.0.1:1/s/secret"),
+                Cli.run("get", NEVER_STORED, server), Cli.run("get", "127.0.0.1:1/s/secret"),
                 Cli.run("cp", file, "drive:@public/", server), Cli.run("slots", server))).allSatisfy(run -> {
                     assertThat(run.code()).isNotZero();
                     assertThat(run.err()).hasLineCount(1)
@@ -97,8 +99,8 @@ class ObjectCommandsTest {
 
     @Test
     void get_takes_a_link_to_several_uploads() throws Exception {
-        StringBuilder link = new StringBuilder("/view/#" + Chunk.of(new byte[] {9}).id());
-        for (String text : List.of("first", "second")) {
+        StringBuilder link = new StringBuilder("/view/#" + NEVER_STORED);
+        for (String text : List.of("first of a link", "second of a link")) {
             Path file = Files.writeString(folder.resolve("a.txt"), text);
             Cli.Run put = Cli.run("put", "--object", file, "--server", node.uri(""), "--json");
             link.append(',').append(put.file().text("Root").orElseThrow());
@@ -108,8 +110,8 @@ class ObjectCommandsTest {
 
         assertThat(run.code()).isOne();
         assertThat(run.err()).contains("file 1 of the link: not found");
-        assertThat(folder.resolve("all/a.txt")).hasContent("first");
-        assertThat(folder.resolve("all/2-a.txt")).hasContent("second");
+        assertThat(folder.resolve("all/a.txt")).hasContent("first of a link");
+        assertThat(folder.resolve("all/2-a.txt")).hasContent("second of a link");
     }
 
     @Test
@@ -215,8 +217,7 @@ class ObjectCommandsTest {
         String root = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root")
                 .orElseThrow();
 
-        Cli.Run unknown = Cli.run("get", Chunk.of(new byte[] {3}).id(), "--server", node.uri(""), "--out",
-                folder.resolve("x"));
+        Cli.Run unknown = Cli.run("get", NEVER_STORED, "--server", node.uri(""), "--out", folder.resolve("x"));
         assertThat(unknown.code()).isEqualTo(1);
         assertThat(unknown.err()).contains("is not available");
         assertThat(Cli.run("get", root, "--out", folder.resolve("x")).code()).isEqualTo(2);
