@@ -35,6 +35,9 @@ async function showPlan(view, { attempt, reload }) {
     const state = JSON.stringify([plan.Target, plan.LastGood, plan.IsWanted]);
     if (plan.Target && state !== listedFor) {
       listedFor = state;
+      if (!points.hasChildNodes()) {
+        points.append(card('Restore points', el('p', { class: 'soft' }, 'Reading the list…')));
+      }
       api.get('restore-points').then(pointsTable, ({ message }) => el('p', { class: 'error' }, sentence(message)))
         .then((content) => state === listedFor && points.replaceChildren(card('Restore points', content)));
     }

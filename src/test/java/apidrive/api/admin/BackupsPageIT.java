@@ -45,6 +45,8 @@ class BackupsPageIT {
 
             assertThat(ada.read(FILES + "ada/Plans%20%231/Budget.ods")).isEqualTo("figures".repeat(9_000));
             assertThat(browser.layoutProblems(List.of("overview", "backups/1/ada/", "backups"), "backups")).isEmpty();
+            browser.awaitText("Browse");
+            browser.screenshot("backups-points");
             assertThat(browser.violations()).isEmpty();
         }
     }
