@@ -3,6 +3,7 @@ package apidrive.api.admin;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import apidrive.common.wire.ChunkId;
+import com.google.common.primitives.Ints;
 
 /** Parses numbers and ids in URLs. JAX-RS could convert them, but it answers 404 instead of 400 for invalid values. */
 public final class QueryParameters {
@@ -23,6 +24,11 @@ public final class QueryParameters {
         } catch (NumberFormatException e) {
             throw MALFORMED.because(name + " is not a whole number", e);
         }
+    }
+
+    /** Parses the parameter {@code name} as a whole number, and clamps it to 32 bits. Throws MALFORMED. */
+    public static int integer(String name, String text) {
+        return Ints.saturatedCast(number(name, text));
     }
 
     /** Parses a chunk id. Throws MALFORMED. */

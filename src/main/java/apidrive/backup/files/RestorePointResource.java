@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.api.admin.QueryParameters;
 import apidrive.backup.RestorePoint;
 import apidrive.backup.RestorePoints;
 import apidrive.backup.plan.BackupPlans;
@@ -57,8 +58,9 @@ public final class RestorePointResource {
     /** Returns a page of a folder, or of the spaces. {@code from} is {@code Next} of the page before. */
     @GET
     @Path("{point}/files")
-    public Document files(@PathParam("point") int number, @QueryParam("path") @DefaultValue("") String path,
+    public Document files(@PathParam("point") String digits, @QueryParam("path") @DefaultValue("") String path,
             @QueryParam("from") @DefaultValue("") String from) {
+        int number = QueryParameters.integer("point", digits);
         return plans.withTarget(target -> {
             RestorePoint point = new RestorePoints(target).finished(Optional.of(number));
             FileIndex index = point.fileIndex(plans.masterKey().get());
@@ -75,7 +77,9 @@ public final class RestorePointResource {
     @POST
     @Path("{point}/restores")
     @Consumes(Format.JSON_TYPE)
-    public Document restore(@PathParam("point") int number, Document body, @Context HttpServletRequest request) {
+    public Document restore(@PathParam("point") String digits, Document body,
+            @Context HttpServletRequest request) {
+        int number = QueryParameters.integer("point", digits);
         Fields fields = new Fields(body).only("Path", "Into");
         String path = fields.text("Path").filter(text -> !text.isEmpty())
                 .orElseThrow(() -> MALFORMED.because("Path must name a space, a folder or a file"));

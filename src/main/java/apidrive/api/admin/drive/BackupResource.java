@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.function.Supplier;
 
+import apidrive.api.admin.QueryParameters;
 import apidrive.cluster.release.DeletionPause;
 import apidrive.common.name.Printable;
 import apidrive.common.sql.Database;
@@ -116,9 +117,9 @@ public final class BackupResource {
     @POST
     @Path("segments/{number}")
     @Produces(Label.OCTETS)
-    public byte[] segment(@PathParam("number") int number, InputStream body) throws IOException {
+    public byte[] segment(@PathParam("number") String number, InputStream body) throws IOException {
         String line = new String(body.readNBytes(CatalogItem.MAX_LINE_BYTES), UTF_8);
-        return segments.read(CatalogItem.parse(line), number).encode();
+        return segments.read(CatalogItem.parse(line), QueryParameters.integer("number", number)).encode();
     }
 
     /** Returns the path of a file with the bytes of a pin; an empty text if there is none, or for a backup token. */
