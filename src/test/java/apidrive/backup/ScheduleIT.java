@@ -144,7 +144,7 @@ class ScheduleIT {
             assertThat(new Packs(target).sizes().values()).as("copied again").anyMatch(size -> size > 1_000);
         }
 
-        DiskFiles.deleteTree(folder.resolve("points"));
+        DiskFiles.deleteTree(folder);
         pass(Duration.ofDays(1));
         assertThat(admin.read("backup-plan")).contains("are gone");
 
@@ -163,6 +163,14 @@ class ScheduleIT {
 
         assertThat(admin.read("backup-plan")).contains("public/lost");
         assertThat(points()).containsExactly(4L, 3L, 1L);
+    }
+
+    @Test
+    void refuses_a_bucket_on_the_drive_itself() {
+        try (TestS3 own = TestS3.on(node, "ada")) {
+            assertThat(admin.json("PUT", "backup-plan", "Maker", "schedule", "Target", target(lockedBucket(own)))
+                    .is(422).text()).contains("drive itself");
+        }
     }
 
     @Test
