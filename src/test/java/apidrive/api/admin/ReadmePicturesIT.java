@@ -40,8 +40,8 @@ class ReadmePicturesIT {
     @Test
     void shows_the_files_page_and_the_admin_page() throws IOException {
         try (TestNode berlin = TestNode.startDurable(settings("berlin", ""));
-             TestNode oslo = TestNode.start(settings("oslo", berlin.uri("").toString()));
-             TestNode porto = TestNode.start(settings("porto", berlin.uri("").toString()));
+             TestNode oslo = TestNode.startDurable(settings("oslo", berlin.uri("").toString()));
+             TestNode porto = TestNode.startDurable(settings("porto", berlin.uri("").toString()));
              AdminBrowser browser = new AdminBrowser(folder)) {
             browser.colours("light");
             browser.signIn(berlin);
