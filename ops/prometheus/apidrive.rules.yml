@@ -220,7 +220,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
-          action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and APIDRIVE_UPLOADS."
+          action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES."
 
       # Does not fire while copies are being made, for example on a second node that has just joined.
       - alert: ApiDriveOneCopyLeft

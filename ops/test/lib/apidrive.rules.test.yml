@@ -353,7 +353,7 @@ tests:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
               summary: a uses 95% of its heap
-              action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and APIDRIVE_UPLOADS.
+              action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES.
 
   - name: chunks with only one copy, and chunks with no reachable copy
     interval: 1m

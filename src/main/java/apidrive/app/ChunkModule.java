@@ -14,6 +14,7 @@ import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.cluster.release.SignedBlockList;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.gate.GateLimits;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
@@ -24,7 +25,7 @@ final class ChunkModule implements AutoCloseable {
     private static final int MAX_WRITERS = 16;  // one for each row of apidrive.slot_shard
     private static final int WRITE_QUEUE = 1_024;  // chunks: at most 64 MiB of heap
     private static final Duration MAX_WRITE_WAIT = Duration.ofSeconds(10);
-    private static final int READ_QUEUE = 256;  // retrievals
+    private static final int READ_QUEUE = 2 * GateLimits.MAX_TRANSFERS;  // room for every admitted request
 
     private final Database database;
     private final Disk disk;

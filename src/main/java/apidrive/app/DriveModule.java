@@ -148,7 +148,7 @@ final class DriveModule implements AutoCloseable {
                 config.chunks().slots() * Chunk.MAX_BYTES);
         context.health().add(Topic.SMALL_FILES, inline::check);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
-                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
+                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(),
                 new StagedObjects(directory, database), objects.owners().limits(), objects.owners().accessChecks(),
                 new AdministratorReads(database, context.clock()), new Activity(database),
                 new Rewinds(directory, database), inline);
@@ -158,7 +158,7 @@ final class DriveModule implements AutoCloseable {
         ThumbnailStore thumbnails = thumbnailStore(database, disk);
         Texts texts = new Texts(parsers, thumbnails);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
-                new ZipDownloads(listing, responder),
+                new ZipDownloads(listing),
                 new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
         this.handlers = List.of(new FilesHandler(files),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),

@@ -30,6 +30,8 @@ import apidrive.app.keys.TokenJoin;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.gate.Admission;
+import apidrive.common.gate.GateLimits;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.DatabaseClock;
@@ -47,7 +49,8 @@ import apidrive.http.RequestScope;
 import apidrive.http.auth.AccessCheckFilter;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.CorsFilter;
-import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.connection.Gate;
+import apidrive.http.connection.GateFilter;
 import apidrive.http.route.ConfirmationFilter;
 import apidrive.http.route.Dispatcher;
 import apidrive.http.route.ExactPathFilter;
@@ -236,7 +239,7 @@ public final class Node implements AutoCloseable {
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
         jobs.start(network.membership().persister());
         replication.start(jobs);
-        owners.accessChecks().watch(access.authenticator()::forgetRevoked);
+        owners.accessChecks().watch(Admission.NONE, access.authenticator()::forgetRevoked);
         owners.start(jobs);
         keys.start(jobs);
         admin.start();
@@ -329,7 +332,9 @@ public final class Node implements AutoCloseable {
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         List<Filter> all = new ArrayList<>();
-        all.add(new SlowClientFilter(context.config(), traffic.addresses(), protocols::routeForThreads));
+        all.add(new GateFilter(new Gate(GateLimits.of(context.config()), context.metrics()),
+                context.config().clients().transfers(), traffic.addresses(), protocols::routeForGate,
+                protocols::refusal));
         all.add(new RequestScope());
         all.add(new AbortedResponseFilter(protocols::refusal));
         all.add(new HostFilter(context.config(), traffic.addresses(), protocols));
@@ -355,7 +360,6 @@ public final class Node implements AutoCloseable {
         metrics.registerDisk(context.disk());
         metrics.registerMembership(network.membership());
         metrics.registerReplication(replication, context.leaseClock());
-        metrics.registerObjects(objects);
         metrics.registerStores(pieces.problems());
         metrics.registerDirectory(context.directory().connection(), admin.directoryStatus(), context.jobLock());
         metrics.registerFailover(admin.safety(), context.clock());

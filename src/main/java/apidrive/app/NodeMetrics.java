@@ -118,11 +118,6 @@ final class NodeMetrics implements AutoCloseable {
                 .description("Chunks that the scrub found damaged").register(registry);
     }
 
-    void registerObjects(ObjectModule objects) {
-        gauge("apidrive.object.uploads", "Object uploads in progress", objects.uploadLimit()::running);
-        gauge("apidrive.object.downloads", "Object downloads in progress", objects.downloadLimit()::running);
-    }
-
     /** Registers gauges that are NaN on a node without the directory, and while the job fails. */
     void registerStores(StoreProblemsJob job) {
         gauge("apidrive.stores.failing", "Stores whose last health check failed",

@@ -18,7 +18,6 @@ import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.replica.MemberClusterView;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
@@ -43,7 +42,7 @@ import apidrive.object.write.ObjectWriter;
 final class ObjectModule implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final int READ_AHEAD = 16;  // chunks: 1 MiB for each download
-    private static final int FETCHES_PER_TRANSFER = 2;  // groups of chunks that are fetched concurrently
+    private static final int FETCH_THREADS = 192;  // further downloads fetch their chunks on their own threads
 
     private final ExecutorService fetchPool;
     private final ObjectPins pins;
@@ -52,8 +51,6 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectPinner pinner;
     private final Function<ChunkSource, ObjectReader> readers;
     private final ObjectReader reader;
-    private final Bulkhead uploadLimit;
-    private final Bulkhead downloadLimit;
     private final ObjectResponder responder;
     private final List<Object> resources;
     private final Job cleanup;
@@ -69,24 +66,22 @@ final class ObjectModule implements AutoCloseable {
         MemberClusterView network = membership.view();
         PeerClient client = membership.client();
         NodeConfig.Objects limits = config.objects();
-        this.fetchPool = fetchPool(FETCHES_PER_TRANSFER * (limits.downloads() + limits.uploads()));
+        this.fetchPool = fetchPool(FETCH_THREADS);
         ObjectTable table = new ObjectTable(context.database());
         this.pins = new ObjectPins(database, directory, clock);
         this.peers = new ObjectPeers(table, pins, network, client, config.network().copies());
         ObjectLookup lookup = new ObjectLookup(table, peers);
-        this.uploadLimit = new Bulkhead("uploads", limits.uploads());
-        this.downloadLimit = new Bulkhead("downloads", limits.downloads());
         this.readers = source -> new ObjectReader(source, lookup, READ_AHEAD, fetchPool);
         this.reader = readers.apply(chunks::retrieve);
-        this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.maxBytes());
+        this.writer = new ObjectWriter(chunks, lookup, limits.maxBytes());
         this.pinner = new ObjectPinner(chunks, limits.maxBytes());
         Uploads uploads = new Uploads(database, chunks, directory,
                 new UploadAppend.LeafSource(chunks, READ_AHEAD, fetchPool), clock,
-                uploadLimit, owners.limits(), owners.accessChecks(), limits.maxBytes(), limits.uploadLifetime());
+                owners.limits(), owners.accessChecks(), limits.maxBytes(), limits.uploadLifetime());
         JobLock lock = context.jobLock();
         this.cleanup =
                 lock.guard(new ObjectCleanupJob(lock.database(), new ObjectPins(lock.database(), directory, clock)));
-        this.responder = new ObjectResponder(downloadLimit);
+        this.responder = new ObjectResponder();
         this.resources =
                 List.of(new ObjectResource(writer, reader, pins, peers, chunks, responder,
                 traffic.rateLimit(), traffic.addresses(), authenticator, owners.limits()),
@@ -131,14 +126,6 @@ final class ObjectModule implements AutoCloseable {
     /** Returns a reader that gets the chunks from {@code source}. */
     ObjectReader reader(ChunkSource source) {
         return readers.apply(source);
-    }
-
-    Bulkhead uploadLimit() {
-        return uploadLimit;
-    }
-
-    Bulkhead downloadLimit() {
-        return downloadLimit;
     }
 
     ObjectResponder responder() {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import apidrive.app.database.EmptyDrive;
 import apidrive.cluster.transport.RequestSigner;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
@@ -82,7 +83,7 @@ final class WipedDiskFilter extends HttpFilter {
 
     private Optional<NodeId> otherReceiver(HttpServletRequest request) {
         return signer.otherReceiver(request::getHeader)
-                .filter(receiver -> RouteTable.of(request).threads() == Route.Threads.PEER);
+                .filter(receiver -> RouteTable.of(request).has(Route.Flag.PEER));
     }
 
     /** Forged calls must not occupy the container's threads while they wait for a database. A peer calls again. */
@@ -123,6 +124,7 @@ final class WipedDiskFilter extends HttpFilter {
 
     private static boolean isForOperators(HttpServletRequest request) {
         Route route = RouteTable.of(request);
-        return route.threads() == Route.Threads.ADMIN || route.path().equals("/health/live");
+        return route.requestClass() == RequestClass.ADMIN && !route.has(Route.Flag.PEER)
+                && !route.path().equals("/health/ready");
     }
 }

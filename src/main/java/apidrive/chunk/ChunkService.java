@@ -70,7 +70,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
                 limits.maxWait());
         this.reads = new ReadBatcher<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, limits.readers(),
                 limits.readQueue());
-        this.bulkhead = new Bulkhead(limits.others(), limits.readQueue());
+        this.bulkhead = new Bulkhead(limits.others(), "too many retrievals are waiting for the database");
         this.cache = new ChunkCache(limits.cacheBytes());
         this.renewals = new LeaseRenewals(store, lease, clock);
         this.storeTimer = timer("apidrive.store", "Time from receiving a whole chunk to its durable commit", metrics);

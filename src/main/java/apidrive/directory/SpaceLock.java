@@ -98,7 +98,7 @@ final class SpaceLock {
     }
 
     private static long timeout() {
-        return TimeLimit.statementTimeout(TimeLimit.OF_REQUEST);
+        return TimeLimit.OF_REQUEST.toMillis();
     }
 
     /**

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import apidrive.common.batch.Client;
 import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
@@ -105,7 +103,6 @@ public final class Transactions {
     }
 
     private void admit(RowWriter writer) {
-        Client.requireNotCancelled();
         beforeChange.run();
         writeBudget.await(writer);
     }
@@ -229,7 +226,7 @@ public final class Transactions {
 
     private <T> T inTransaction(RowLimit.Work<T> work) {
         return LockedVersions.explainRefusal(() ->
-                rowLimit.inTransaction(database.forWorkload(Workload.LONG), work));
+                rowLimit.inTransaction(database, work));
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import apidrive.common.gate.Admission;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageLimit;
@@ -45,9 +46,10 @@ public final class Drive {
     private final Caller caller;
     private final ContentWriter contents;
 
-    /** {@code limit} is the rate limit of the caller's address. */
-    public Drive(Services services, Caller caller, UploadLimit limit) {
-        this(caller, new ContentWriter(services, caller, services.chunks().writeConcern(null, null), limit));
+    /** {@code limit} is the rate limit of the caller's address, and {@code admission} the place of its request. */
+    public Drive(Services services, Caller caller, UploadLimit limit, Admission admission) {
+        this(caller,
+                new ContentWriter(services, caller, services.chunks().writeConcern(null, null), limit, admission));
     }
 
     private Drive(Caller caller, ContentWriter contents) {
@@ -60,10 +62,15 @@ public final class Drive {
         return caller;
     }
 
+    /** The place of the caller's request in the gate. */
+    public Admission admission() {
+        return contents.admission();
+    }
+
     /** Returns a drive whose writes get 1 to 8 copies, and wait for {@code ack} of them; null selects the default. */
     public Drive withCopies(Integer copies, Integer ack) {
-        return new Drive(caller,
-                new ContentWriter(services, caller, services.chunks().writeConcern(copies, ack), contents.limit()));
+        return new Drive(caller, new ContentWriter(services, caller, services.chunks().writeConcern(copies, ack),
+                contents.limit(), admission()));
     }
 
     /**
@@ -134,7 +141,7 @@ public final class Drive {
 
     /** Opens a version that the directory has returned for this path. */
     public OpenObject open(FilePath path, FileVersion version) {
-        return services.open(path, version, caller);
+        return services.open(path, version, caller, admission());
     }
 
     /** Opens the bytes of a version that the directory has returned for a public space. */
@@ -169,7 +176,7 @@ public final class Drive {
 
     /** Looks back at private spaces, and rewinds their folders. */
     public PastFiles past() {
-        return new PastFiles(services, caller);
+        return new PastFiles(services, caller, admission());
     }
 
     /** Creates a folder and the missing ones above it; returns false if it existed. */

@@ -3,6 +3,8 @@ package apidrive.drive;
 import java.time.Instant;
 import java.util.Optional;
 
+import apidrive.common.gate.Admission;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.Page;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -21,10 +23,12 @@ import apidrive.directory.right.Caller;
 public final class PastFiles {
     private final Services services;
     private final Caller caller;
+    private final Admission admission;
 
-    PastFiles(Services services, Caller caller) {
+    PastFiles(Services services, Caller caller, Admission admission) {
         this.services = services;
         this.caller = caller;
+        this.admission = admission;
     }
 
     /** Returns one page of a folder as it was, in the order of names. */
@@ -35,7 +39,7 @@ public final class PastFiles {
     /** Opens the version that a file had. */
     public OpenFile open(FilePath file, Instant moment) {
         FileVersion found = services.rewinds().open(file, moment, caller);
-        return new OpenFile(found, services.open(file, found, caller));
+        return new OpenFile(found, services.open(file, found, caller, admission));
     }
 
     /** Returns the path that the entry with this {@linkplain Entry#id id} had, at or below {@code within}. */
@@ -50,11 +54,13 @@ public final class PastFiles {
 
     /** Returns what {@link #rewind} would change. */
     public Preview preview(FilePath folder, Instant moment, Preview.Query query) {
+        admission.moveTo(RequestClass.HEAVY);
         return services.rewinds().preview(folder, moment, caller, query);
     }
 
     /** Begins to rewind a folder; see {@link Rewinds#start}. */
     public Rewind rewind(FilePath folder, Instant moment) {
+        admission.moveTo(RequestClass.HEAVY);
         return services.rewinds().start(folder, moment, caller);
     }
 

@@ -1,7 +1,7 @@
 package apidrive.drive;
 
 import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.Admission;
 import apidrive.common.wire.ChunkId;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
@@ -25,9 +25,9 @@ import apidrive.object.write.ObjectPinner;
 import apidrive.object.write.ObjectWriter;
 import apidrive.piece.PieceReader;
 
-/** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
+/** The layers below a {@link Drive}, which all callers share. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
-        ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
+        ObjectPinner pinner, ObjectReader reader, PieceReader pieces, StagedObjects staged,
         OwnerLimits owners, AccessCheckJob accessChecks, AdministratorReads reads,
         Activity activity, Rewinds rewinds, InlineUsageJob inline) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
@@ -47,8 +47,8 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
      * Opens the version at this path for a caller, whose request ends with its right. An administrator's read is
      * logged when it asks for bytes, so a HEAD request is none.
      */
-    OpenObject open(FilePath path, FileVersion version, Caller caller) {
-        accessChecks.watchRead(() -> listing.requireStillReadable(path, caller));
+    OpenObject open(FilePath path, FileVersion version, Caller caller, Admission request) {
+        accessChecks.watchRead(request, () -> listing.requireStillReadable(path, caller));
         return openWithoutCaller(path.space(), version).withListener(() -> reads.log(path, version, caller));
     }
 

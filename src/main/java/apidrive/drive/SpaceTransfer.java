@@ -6,7 +6,6 @@ import static apidrive.common.problem.Problem.FILE_EXISTS;
 import java.io.IOException;
 import java.util.Optional;
 
-import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
@@ -79,7 +78,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         }
         Iterable<Entry> entries = services().listing().all(from, caller, "", true)::iterator;
         for (Entry entry : entries) {
-            Client.current().ifPresent(Client::shareProcessors);  // also for folders and empty files
+            contents.admission().requireNotCancelled();
             if (entry.isFolder()) {
                 services().directory().createFolder(to.resolve(entry.path()), caller);
             } else {
@@ -106,7 +105,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
             }
         });
         long size = version.object().size();
-        try (RangeReader all = services().open(file, version, caller).openRange(0, size)) {
+        try (RangeReader all = services().open(file, version, caller, contents.admission()).openRange(0, size)) {
             return contents.write(services().file(copy, caller, onCopy),
                     new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
                             version.metadata(), UploadPreconditions.NONE, version.statOfCopy()));

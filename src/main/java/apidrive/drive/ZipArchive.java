@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.ZipException;
 
-import apidrive.common.batch.Client;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -62,7 +61,6 @@ public final class ZipArchive implements AutoCloseable {
         reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum());
         Set<String> missing = new HashSet<>(selection);
         drive.listAll(folder, "", false).takeWhile(entry -> !missing.isEmpty()).forEach(entry -> {
-            Client.yieldOrStop();
             if (missing.remove(entry.path())) {
                 add(entry);
                 if (entry.isFolder()) {
@@ -100,7 +98,7 @@ public final class ZipArchive implements AutoCloseable {
     }
 
     private void add(Entry entry) {
-        Client.yieldOrStop();  // nothing is sent yet
+        drive.admission().requireNotCancelled();  // nothing is sent yet
         String path = entry.path();
         String name = names.assign(path, suffix(entry));  // numbers for equal names can make it much longer
         reserve(ENTRY_BYTES + CHARACTER_BYTES * Math.max(path.length(), name.length()));

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
+import apidrive.common.gate.Admission;
+import apidrive.common.gate.RequestClass;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Reads whole request bodies, up to a size limit. */
@@ -42,17 +44,20 @@ public final class Bodies {
         }
     }
 
-    /** Reads at most {@code count} bytes. Throws MALFORMED if the body is truncated. */
-    static byte[] readStart(InputStream body, int count) {
-        try {
-            return body.readNBytes(count);
-        } catch (IOException e) {
-            throw MALFORMED.because("the body is truncated", e);
+    /**
+     * Reads a document that may have megabytes, and will be parsed in memory. Unless it is known to be small, its
+     * request first becomes a heavy one. Throws like {@link #read}, and BUSY.
+     */
+    public static byte[] readLarge(HttpServletRequest request, InputStream body, int maxBytes) throws IOException {
+        long declared = request.getContentLengthLong();
+        if (declared > Admission.LIGHT_BYTES || declared < 0 && !request.getInputStream().isFinished()) {
+            RequestScope.admission(request).moveTo(RequestClass.HEAVY);
         }
+        return read(body, -1, maxBytes);
     }
 
-    private static byte[] readUpTo(int maxBytes, InputStream body) {
-        byte[] bytes = readStart(body, maxBytes + 1);
+    private static byte[] readUpTo(int maxBytes, InputStream body) throws IOException {
+        byte[] bytes = body.readNBytes(maxBytes + 1);
         if (bytes.length > maxBytes) {
             throw tooLarge(maxBytes);
         }

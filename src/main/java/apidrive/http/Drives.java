@@ -1,6 +1,6 @@
 package apidrive.http;
 
-import apidrive.common.batch.Client;
+import apidrive.common.gate.Admission;
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Drive;
@@ -22,26 +22,21 @@ public final class Drives {
 
     /** Returns the caller's drive; what it stores counts against the rate limit of the request's address. */
     public Drive of(Caller caller, HttpServletRequest request) {
-        return drive(caller, rateLimit.of(request));
+        return new Drive(services, caller, rateLimit.of(request), RequestScope.admission(request));
     }
 
     /** Returns the drive of an administrator, for work that outlasts its request. */
     public Drive withoutRateLimit(Caller caller) {
-        return drive(caller, new UploadLimit(chunks -> { }, () -> { }));
+        return new Drive(services, caller, new UploadLimit(chunks -> { }, () -> { }), Admission.NONE);
     }
 
     /** Returns the caller's drive for reading and deleting; a write throws IllegalStateException. */
     public Drive withoutUploads(Caller caller) {
-        return drive(caller, UploadLimit.NO_UPLOADS);
+        return new Drive(services, caller, UploadLimit.NO_UPLOADS, Admission.NONE);
     }
 
     /** Opens a public object that was found by {@code hash}; the hash is verified before the last bytes are sent. */
     public OpenObject openPublic(StoredObject object, String hash) {
         return services.reader().open(object, hash);
-    }
-
-    private Drive drive(Caller caller, UploadLimit limit) {
-        Client.setPrincipal(caller.owner());
-        return new Drive(services, caller, limit);
     }
 }

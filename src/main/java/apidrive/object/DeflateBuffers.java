@@ -7,23 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
-
-import apidrive.common.batch.Client;
-import apidrive.common.batch.FairQueue;
 
 /**
  * Compresses through buffers outside the heap. Up to Java 21, no garbage is collected while zlib works on an array
  * (JEP 423), so parallel uploads could cause an OutOfMemoryError. There is one pair of buffers for each processor,
- * which also leaves processor time to other requests. Addresses take turns. Thread-safe.
+ * which also leaves processor time to other requests. Thread-safe.
  */
 final class DeflateBuffers {
     /** The largest input of one call. */
     static final int BYTES = 64 << 10;
 
     private static final int PAIRS = Runtime.getRuntime().availableProcessors();
-    private static final FairQueue TURNS = new FairQueue(PAIRS, FairQueue.UNLIMITED);
+    private static final Semaphore TURNS = new Semaphore(PAIRS, true);
     private static final Queue<DeflateBuffers> FREE =
             new ConcurrentLinkedQueue<>(Stream.generate(DeflateBuffers::new).limit(PAIRS).toList());
 
@@ -35,8 +33,7 @@ final class DeflateBuffers {
 
     /** Passes the first {@code length} bytes to the deflater, and returns all output that it has so far. */
     static List<byte[]> deflate(Deflater deflater, byte[] plain, int length) {
-        FairQueue.Ticket turn = TURNS.enter(Client.currentAddress());
-        turn.admitted().join();  // soon, because the other callers only compute
+        TURNS.acquireUninterruptibly();  // soon, because the other callers only compute
         DeflateBuffers buffers = FREE.remove();
         try {
             deflater.setInput(buffers.input.clear().put(plain, 0, length).flip());
@@ -50,7 +47,7 @@ final class DeflateBuffers {
             return parts;
         } finally {
             FREE.add(buffers);
-            turn.release();
+            TURNS.release();
         }
     }
 }

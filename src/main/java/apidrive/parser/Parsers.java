@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 import apidrive.common.batch.Bulkhead;
-import apidrive.common.batch.Client;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,13 +49,23 @@ public final class Parsers implements AutoCloseable {
 
     /**
      * Runs a task in a parser process. The result is as untrusted as the file. Unchecked exceptions are temporary
-     * failures: BUSY, and what {@code file} throws. A thread without a {@link Client} counts as a job.
+     * failures: BUSY, and what {@code file} throws.
      *
      * @param argument for the task, at most 20,000 characters
      * @throws UnreadableFile if the file is damaged, exceeds a limit, or is refused by the task
      */
     public byte[] run(Class<? extends ParserTask> task, String argument, FileSource file) throws UnreadableFile {
-        Bulkhead.Permit permit = (Client.current().isPresent() ? requests : jobs).acquire();
+        return run(requests, task, argument, file);
+    }
+
+    /** Runs a task like {@link #run}, but in a process for jobs, so that no request waits for it. */
+    public byte[] runForJob(Class<? extends ParserTask> task, String argument, FileSource file) throws UnreadableFile {
+        return run(jobs, task, argument, file);
+    }
+
+    private byte[] run(Bulkhead processes, Class<? extends ParserTask> task, String argument, FileSource file)
+            throws UnreadableFile {
+        Bulkhead.Permit permit = processes.acquire();
         try (permit) {
             return runInAnyProcess(task, argument, file);
         } catch (UnreadableFile e) {

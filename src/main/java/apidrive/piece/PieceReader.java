@@ -13,7 +13,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import apidrive.common.batch.Client;
 import apidrive.common.job.Futures;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
@@ -130,8 +129,8 @@ public final class PieceReader {
                 int number = (int) ((position - stripeStart) / pieceBytes);
                 long pieceStart = stripeStart + (long) number * pieceBytes;
                 long from = position;
-                blocks.add(CompletableFuture.supplyAsync(Client.forCurrent(
-                        () -> RangeReader.slice(read(stripe, number), pieceStart, from, to)), executor));
+                blocks.add(CompletableFuture.supplyAsync(
+                        () -> RangeReader.slice(read(stripe, number), pieceStart, from, to), executor));
                 position = pieceStart + pieceBytes;
             }
         }

@@ -8,10 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 import apidrive.common.batch.Bulkhead;
-import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.store.Piece;
 import apidrive.directory.store.Pieces;
@@ -39,12 +37,12 @@ public final class StripeReader {
 
     /**
      * Returns the bytes of a piece: from its store, or else computed from other pieces. Pieces that are known to be
-     * damaged or unreachable are tried last. Throws STORE_UNAVAILABLE, and for a {@link Client} also BUSY.
+     * damaged or unreachable are tried last. Throws STORE_UNAVAILABLE and BUSY.
      */
     byte[] read(Stripe stripe, int number) {
         Optional<Piece> direct = Optional.of(stripe.pieces().get(number)).filter(Piece::isAvailable);
-        return direct.flatMap(piece -> limited(reads, () -> tryFetch(piece)))
-                .orElseGet(() -> limited(rebuilds, () -> readUntried(stripe, number, direct)));
+        return direct.flatMap(piece -> reads.run(() -> tryFetch(piece)))
+                .orElseGet(() -> rebuilds.run(() -> readUntried(stripe, number, direct)));
     }
 
     private byte[] readUntried(Stripe stripe, int number, Optional<Piece> tried) {
@@ -92,11 +90,6 @@ public final class StripeReader {
             }
             return Optional.empty();
         }
-    }
-
-    /** Jobs and commands need no permit, because they have few threads. */
-    private static <T> T limited(Bulkhead bulkhead, Supplier<T> work) {
-        return Client.current().isPresent() ? bulkhead.run(work) : work.get();
     }
 
     private static byte[] rebuild(Stripe stripe, int number, Map<Integer, byte[]> others) {

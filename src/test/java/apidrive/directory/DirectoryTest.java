@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.cluster.replication.SmallNetwork;
-import apidrive.common.batch.FixedClient;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -81,18 +80,6 @@ class DirectoryTest {
 
             assertThat(read.get().metadata()).containsEntry("content", "public");
         }
-    }
-
-    @Test
-    void a_cancelled_request_begins_no_further_change() {
-        FixedClient client = new FixedClient("a", "");
-        FilePath folder = FilePath.parse("public", "late/");
-        client.cancel(Problem.REQUEST_TIMEOUT.because("others are waiting"));
-
-        assertThatThrownBy(() -> client.serve(() -> directory.createFolder(folder, CALLER)))
-                .matches(Problem.BUSY::matches);
-
-        assertThat(directory.createFolder(folder, CALLER)).isTrue();
     }
 
     @Test

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
-import apidrive.common.batch.FixedClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -194,11 +193,11 @@ class ParsersTest {
     @Test
     void a_request_does_not_wait_for_a_job() throws Exception {
         FileSource requestMeanwhile = new FileSource(1, (from, to) -> {
-            new FixedClient("192.0.2.1", "").serve(() -> assertThatCode(() -> run("pid"))).doesNotThrowAnyException();
+            assertThatCode(() -> run("pid")).doesNotThrowAnyException();
             return new byte[1];
         });
 
-        assertThat(parsers.run(Obedient.class, "read all", requestMeanwhile)).asString().isEqualTo("1");
+        assertThat(parsers.runForJob(Obedient.class, "read all", requestMeanwhile)).asString().isEqualTo("1");
     }
 
     private String run(String argument) throws UnreadableFile {

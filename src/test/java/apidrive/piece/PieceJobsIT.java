@@ -20,9 +20,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.cluster.release.DeletionPause;
-import apidrive.common.batch.Client;
-import apidrive.common.batch.FixedClient;
-import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -32,6 +29,8 @@ import apidrive.directory.store.Layout;
 import apidrive.directory.store.PieceDeletions;
 import apidrive.directory.store.StoragePolicy;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestThreads;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,21 +86,14 @@ class PieceJobsIT {
         FileVersion file = moved(6, FOUR_PLUS_TWO, SMALL);
         space.storeOfFirstPiece().isOff = isPieceMissing;
         int permits = (int) Math.max(4, Runtime.getRuntime().maxMemory() / MIB / mebibytesEach);
-        FixedClient eve = new FixedClient("eve", "");
         Semaphore stall = new Semaphore(0);
-        space.stores.forEach(store -> store.afterGet =
-                () -> Client.current().filter(eve::equals).ifPresent(client -> stall.acquireUninterruptibly()));
+        space.stores.forEach(store -> store.afterGet = stall::acquireUninterruptibly);
 
         CompletableFuture<List<Integer>> downloads = CompletableFuture.supplyAsync(() ->
-                TestClient.concurrently(permits + 1, number -> eve.serve(() -> space.read(file).length)));
-        boolean areAllTaken = Threads.await(Duration.ofSeconds(2), Duration.ofMillis(50),
-                () -> stall.getQueueLength() >= permits);
-        byte[] ofAnother = new FixedClient("ada", "").serve(() -> space.read(file));
-        stall.release(1_000_000);
+                TestClient.concurrently(permits + 1, number -> space.read(file).length));
+        releaseWhenOneWaits(stall);
 
         assertThat(downloads.join()).containsOnly(SMALL.length);
-        assertThat(ofAnother).isEqualTo(SMALL);
-        assertThat(areAllTaken).isFalse();
     }
 
     @Test
@@ -113,16 +105,13 @@ class PieceJobsIT {
         space.stores.forEach(store -> store.afterPut = stall::acquireUninterruptibly);
 
         CompletableFuture<List<Integer>> uploads = CompletableFuture.supplyAsync(() ->
-                TestClient.concurrently(files.size(), number -> new FixedClient("eve", "").serve(() -> {
+                TestClient.concurrently(files.size(), number -> {
                     space.mover.moveNow(SpaceWithStores.NAME, files.get(number), TWO_COPIES);
                     return number;
-                })));
-        boolean areAllTaken = Threads.await(Duration.ofSeconds(2), Duration.ofMillis(50),
-                () -> stall.getQueueLength() >= permits);
-        stall.release(1_000_000);
+                }));
+        releaseWhenOneWaits(stall);
 
         assertThat(uploads.join()).hasSameSizeAs(files);
-        assertThat(areAllTaken).isFalse();
     }
 
     @Test
@@ -625,5 +614,13 @@ class PieceJobsIT {
         byte[] bytes = new byte[size];
         new Random(size).nextBytes(bytes);
         return bytes;
+    }
+
+    private static void releaseWhenOneWaits(Semaphore stall) {
+        try {
+            Awaitility.await().until(() -> stall.hasQueuedThreads() && !TestThreads.in("Bulkhead.acquire").isEmpty());
+        } finally {
+            stall.release(1_000_000);
+        }
     }
 }

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.Admission;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.RequestScope;
@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
 @Path("/api/admin")
 public final class HistoryResource {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
-    private static final int MAX_STREAMS = 24;  // each holds a thread; one credential gets 16
     private static final Duration MAX_DURATION = Duration.ofMinutes(5);  // then the browser must authenticate again
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
@@ -37,7 +36,6 @@ public final class HistoryResource {
     private static final String UNBUFFERED = "X-Accel-Buffering";
 
     private final MetricHistory history;
-    private final Bulkhead streams = new Bulkhead(MAX_STREAMS, 0, "too many event streams are open", HEARTBEAT);
 
     public HistoryResource(MetricHistory history) {
         this.history = history;
@@ -55,9 +53,9 @@ public final class HistoryResource {
     @Path("events")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     public Response events(@Context HttpServletRequest request) {
-        RequestScope.hold(streams);
+        Admission admission = RequestScope.admission(request);
         Shutdown shutdown = new Shutdown(request.getServletContext());
-        StreamingOutput stream = out -> {
+        StreamingOutput stream = out -> admission.awaitWithoutPlace(() -> {
             try {
                 send(out, shutdown);
             } catch (InterruptedException e) {
@@ -65,7 +63,7 @@ public final class HistoryResource {
             } catch (IOException e) {
                 LOG.debug("client closed the event stream", e);
             }
-        };
+        });
         return Response.ok(stream).header(UNBUFFERED, "no").build();
     }
 

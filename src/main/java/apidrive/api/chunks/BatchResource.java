@@ -25,7 +25,6 @@ import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteResult;
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.job.Futures;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -37,7 +36,6 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.http.FailureLog;
-import apidrive.http.RequestScope;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -68,14 +66,10 @@ public final class BatchResource {
     private static final int MAX_ID_BYTES = 1_024;
     private static final int MAX_IN_FLIGHT = 128;  // chunks of one request that wait to be stored: 8 MiB
     private static final int RENEW_BATCH = 1_000;
-    private static final long HEAP_PER_BATCH = 24 << 20;  // each keeps up to 3 MiB while it waits for its client
-    private static final int MIN_BATCHES = 16;
 
     private final ReplicatedChunks chunks;
     private final ClientLeases leases;
     private final UploadRateLimit rateLimit;
-    private final Bulkhead batches =
-            new Bulkhead("batches", (int) Math.max(MIN_BATCHES, Runtime.getRuntime().maxMemory() / HEAP_PER_BATCH));
 
     public BatchResource(ClientLeases leases, UploadRateLimit rateLimit) {
         this.chunks = leases.chunks();
@@ -87,7 +81,6 @@ public final class BatchResource {
     @Path("store")
     public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
         Owner owner = leases.owner(httpRequest);
-        RequestScope.hold(batches);
         return store(body, owner, httpRequest);
     }
 
@@ -95,7 +88,6 @@ public final class BatchResource {
     @Path("retrieve")
     public StreamingOutput retrieve(InputStream body, @Context HttpServletRequest request) {
         Owner owner = leases.owner(request);
-        RequestScope.hold(batches);
         List<Object> wanted = ids(body);
         leases.requireStill(owner, request);
         return out -> {
@@ -112,7 +104,6 @@ public final class BatchResource {
     @Path("renew")
     public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
         Owner owner = leases.owner(request);
-        RequestScope.hold(batches);
         List<Object> wanted = ids(body);
         leases.requireStill(owner, request);
         return out -> {
@@ -133,7 +124,7 @@ public final class BatchResource {
             for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
                 requireBelowLimit(results.size() + inFlight.size());
                 leases.requireStill(owner, httpRequest);
-                if (inFlight.size() == MAX_IN_FLIGHT) {
+                while (inFlight.size() == MAX_IN_FLIGHT || !inFlight.isEmpty() && chunks.hasBacklog()) {
                     results.add(Format.BSON.write(inFlight.remove().join()));
                 }
                 inFlight.add(submit(next.get(), owner, httpRequest, inFlight, results));

@@ -28,7 +28,6 @@ import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
 
-import apidrive.common.batch.Client;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.xml.XmlDeclaration;
 import apidrive.http.Answer;
@@ -216,7 +215,7 @@ public final class Xml {
 
     private Document parse(byte[] bytes) {
         try {
-            return parser.parse(new YieldingInput(bytes));
+            return parser.parse(new ByteArrayInputStream(bytes));
         } catch (SAXException | IOException e) {
             throw MALFORMED.because("the body is not XML, has a DOCTYPE, or has more than " + MAX_DEPTH + " levels",
                     e);
@@ -261,20 +260,5 @@ public final class Xml {
     private static Stream<Node> withAttributes(Element element) {
         NamedNodeMap all = element.getAttributes();
         return Stream.concat(Stream.of(element), IntStream.range(0, all.getLength()).mapToObj(all::item));
-    }
-
-    /** Makes the parser take turns. Thousands of namespaces, or hundreds of properties, take it half a second. */
-    private static final class YieldingInput extends ByteArrayInputStream {
-        private static final int MAX_READ = 1_024;
-
-        YieldingInput(byte[] bytes) {
-            super(bytes);
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) {
-            Client.yieldOrStop();
-            return super.read(into, offset, Math.min(length, MAX_READ));
-        }
     }
 }

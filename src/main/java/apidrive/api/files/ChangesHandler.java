@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.common.batch.Client;
-import apidrive.common.batch.FairQueue;
+import apidrive.common.gate.Admission;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.directory.log.ChangeFeed;
@@ -19,10 +18,10 @@ import apidrive.directory.log.LoggedChange;
 import apidrive.directory.right.Caller;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
+import apidrive.http.RequestScope;
 import apidrive.http.Shutdown;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Handler;
-import com.google.common.primitives.Ints;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -33,13 +32,9 @@ public final class ChangesHandler implements Handler {
     private static final String PATH = "/api/drive/changes";
     private static final int MAX_WAIT_SECONDS = 30;  // proxies usually give up after a minute
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-    /** With the reserve, 3/4 of the threads that requests without a body have in addition to those for downloads. */
-    private static final int MAX_WAITING =
-            Ints.constrainToRange((int) (Runtime.getRuntime().maxMemory() >> 24), 16, 96);
 
     private final ChangeFeed feed;
     private final Authenticator authenticator;
-    private final WaitingPlaces places = new WaitingPlaces(MAX_WAITING);
 
     public ChangesHandler(ChangeFeed feed, Authenticator authenticator) {
         this.feed = feed;
@@ -60,29 +55,20 @@ public final class ChangesHandler implements Handler {
                 request.has("cursor") ? Optional.of(Cursor.parse(request.text("cursor"))) : Optional.empty();
         Batch first = read(request, cursor);
         boolean waits = first.isIdle() && cursor.isPresent() && !wait.isZero();
-        Batch batch = waits ? awaitInPlace(request, first, wait) : first;
+        Batch batch = waits ? await(request, first, wait) : first;
         return request.answer(new Document()
                 .with("Changes", batch.changes().stream().map(ChangesHandler::describe).toList())
                 .with("Cursor", batch.cursor().toString()).with("HasMore", batch.hasMore()));
     }
 
-    private Batch awaitInPlace(FileRequest request, Batch idle, Duration wait) {
-        FairQueue.Ticket place = places.acquire(Client.current());
-        try {
-            return await(request, idle, wait);
-        } finally {
-            place.release();
-        }
-    }
-
     private Batch await(FileRequest request, Batch idle, Duration wait) {
-        Client.current().ifPresent(Client::endTurn);
+        Admission admission = RequestScope.admission(request.http());
         Shutdown shutdown = new Shutdown(request.http().getServletContext());
         long start = System.nanoTime();
         Batch batch = idle;
-        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos() && !shutdown.hasBegun()
-                && Client.current().filter(Client::isGone).isEmpty()) {
-            pause();
+        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos() && !shutdown.hasBegun()) {
+            admission.awaitWithoutPlace(ChangesHandler::pause);
+            admission.requireNotCancelled();
             if (feed.isChanged(batch)) {
                 batch = read(request, Optional.of(batch.cursor()));
             }
@@ -111,7 +97,7 @@ public final class ChangesHandler implements Handler {
             Thread.sleep(CHECK_INTERVAL.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", WaitingPlaces.RETRY, e);
+            throw BUSY.because("the node is stopping", e);
         }
     }
 

@@ -2,7 +2,6 @@ package apidrive.api.files;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.right.Caller;
@@ -23,11 +22,8 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/drive/favourites")
 @Produces(Format.JSON_TYPE)
 public final class FavouritesResource {
-    private static final int MAX_RUNNING = 2;  // each keeps a processor of the database busy
-
     private final Authenticator authenticator;
     private final Favourites favourites;
-    private final Bulkhead limit = new Bulkhead(MAX_RUNNING, "too many lists of favourites are waiting");
 
     public FavouritesResource(Authenticator authenticator, Favourites favourites) {
         this.authenticator = authenticator;
@@ -38,7 +34,7 @@ public final class FavouritesResource {
     public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request) {
         Caller caller = requireAccount(request);
         long afterId = FileRequest.number("after", after, Long.MAX_VALUE);
-        return FileDocuments.page(limit.run(() -> favourites.page(caller, afterId)),
+        return FileDocuments.page(favourites.page(caller, afterId),
                 one -> FileDocuments.entry(one.entry(), one.path()), one -> one.entry().id());
     }
 

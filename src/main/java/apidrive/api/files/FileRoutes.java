@@ -30,6 +30,7 @@ import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.LazyBody;
 import apidrive.http.MetadataHeaders;
+import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
@@ -103,7 +104,8 @@ public abstract class FileRoutes implements Handler {
 
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */
     private Answer thumbnail(FileRequest request, OpenFile file) {
-        Thumbnail thumbnail = parts.thumbnails().of(file, request.number("thumbnail"));
+        Thumbnail thumbnail =
+                parts.thumbnails().of(file, request.number("thumbnail"), RequestScope.admission(request.http()));
         boolean hasTag = request.text("tag").contains(file.version().object().tag());
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("X-Content-Type-Options", "nosniff")
                 .with("Cache-Control", hasTag ? CACHE_FOR_A_DAY : CACHE_CONTROL);

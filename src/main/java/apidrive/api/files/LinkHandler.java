@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
-import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -71,7 +69,6 @@ public final class LinkHandler extends FileRoutes {
         }
         FileRequest sent = new FileRequest(http, shared.resolve(inLink.toString()));
         Optional<String> sender = Optional.ofNullable(http.getHeader(SENDER)).map(FileUrl::decoded);
-        Client.setPrincipal("links of " + link.share().creator().map(UUID::toString).orElse("tokens"));
         Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http), sender), http);
         try {
             FileRequest request = resolveId(sent, drive);

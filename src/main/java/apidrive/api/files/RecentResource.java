@@ -1,6 +1,5 @@
 package apidrive.api.files;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.log.RecentFiles;
@@ -16,11 +15,8 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/drive/recent")
 @Produces(Format.JSON_TYPE)
 public final class RecentResource {
-    private static final int MAX_RUNNING = 2;  // each keeps a processor of the database busy
-
     private final Authenticator authenticator;
     private final RecentFiles files;
-    private final Bulkhead limit = new Bulkhead(MAX_RUNNING, "too many lists of recent files are waiting");
 
     public RecentResource(Authenticator authenticator, RecentFiles files) {
         this.authenticator = authenticator;
@@ -30,8 +26,7 @@ public final class RecentResource {
     @GET
     public Document list(@Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        return new Document().with("Entries",
-                limit.run(() -> files.of(caller)).stream().map(RecentResource::describe).toList());
+        return new Document().with("Entries", files.of(caller).stream().map(RecentResource::describe).toList());
     }
 
     private static Document describe(RecentFiles.Recent file) {

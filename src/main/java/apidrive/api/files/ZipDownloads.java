@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -21,10 +21,8 @@ import apidrive.drive.ZipArchive;
 import apidrive.drive.ZipMemory;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
-import apidrive.http.LargeBodies;
+import apidrive.http.Bodies;
 import apidrive.http.RequestScope;
-import apidrive.http.download.ObjectResponder;
-import com.github.benmanes.caffeine.cache.Cache;
 
 /**
  * Answers with a folder, or a selection from it, as one zip file. A selection can be too long for a URL, so the client
@@ -34,30 +32,22 @@ public final class ZipDownloads {
     private static final int MAX_SELECTION_BYTES = 1 << 20;
 
     private final Listing listing;
-    private final ObjectResponder responder;
     private final ZipMemory memory = new ZipMemory();
-    /** One body at a time, because hostile JSON can take 30 times its size in memory. */
-    private final Bulkhead parsers = new Bulkhead(1, "too many selections are waiting");
-    private final LargeBodies bodies = new LargeBodies();
     private final ZipSelections selections = new ZipSelections();
 
-    public ZipDownloads(Listing listing, ObjectResponder responder) {
+    public ZipDownloads(Listing listing) {
         this.listing = listing;
-        this.responder = responder;
     }
 
     /** Saves a selection, and answers with the query that downloads it. */
     Answer select(FileRequest request, Drive drive) throws IOException {
         listing.require(request.path(), drive.caller(), Right.READ);
-        return bodies.read(request.http().getInputStream(), MAX_SELECTION_BYTES,
-                body -> save(request, drive.caller().client(), body));
-    }
-
-    private Answer save(FileRequest request, String address, byte[] body) {
+        drive.admission().moveTo(RequestClass.HEAVY);  // parsed, JSON can take many times its size
+        byte[] body = Bodies.read(request.http().getInputStream(), -1, MAX_SELECTION_BYTES);
         if (!request.path().isFolder() || !names(body).stream().allMatch(ZipDownloads::isOneName)) {
             throw MALFORMED.because("Names must be names directly in a folder, such as a.txt and sub/");
         }
-        String id = selections.add(address, body, Instant.now());
+        String id = selections.add(drive.caller().client(), body, Instant.now());
         return request.answer(new Document().with("Query", "zip&selection=" + id));
     }
 
@@ -74,28 +64,25 @@ public final class ZipDownloads {
         if (request.http().getMethod().equals("HEAD")) {
             return answer.body(OutputStream::flush);  // otherwise the container adds Content-Length: 0
         }
-        responder.countDownload();
         ZipArchive archive = new ZipArchive(drive, folder, memory);
         RequestScope.onEnd(archive::close);
+        drive.admission().moveTo(RequestClass.HEAVY);
         if (request.has("selection")) {
             archive.add(selection(request.text("selection")));
         } else {
             archive.addAll();
         }
+        drive.admission().moveTo(RequestClass.TRANSFER);
         return answer.body(out ->
                 AbortedResponseFilter.guard(request.http(), "zip", () -> archive.writeTo(out, beforeEnd)));
     }
 
     private List<String> selection(String id) {
-        return selections.find(id, Instant.now()).map(this::names)
+        return selections.find(id, Instant.now()).map(ZipDownloads::names)
                 .orElseThrow(() -> NOT_FOUND.because("this selection has expired; start the download again"));
     }
 
-    private List<String> names(byte[] body) {
-        return parsers.run(() -> parseNames(body));
-    }
-
-    private static List<String> parseNames(byte[] body) {
+    private static List<String> names(byte[] body) {
         List<?> names = Format.JSON.readDocument(body).get("Names", List.class).orElse(List.of());
         if (names.isEmpty() || !names.stream().allMatch(String.class::isInstance)) {
             throw MALFORMED.because("Names must be a list of one or more strings");

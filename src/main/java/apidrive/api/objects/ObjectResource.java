@@ -25,6 +25,7 @@ import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
 import apidrive.directory.right.Caller;
+import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
@@ -158,7 +159,7 @@ public final class ObjectResource {
         Function<ChunkId, Stream<URI>> servers = id -> Stream.concat(Stream.of(self), chunks.peerUrls(id));
         boolean isHead = request.getMethod().equals("HEAD");
         if (!isHead) {
-            downloads.countDownload();
+            RequestScope.admission(request).beginTransfer();
         }
         return Response.ok(isHead ? null : new ManifestExport(name, object, servers, request))
                 .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")

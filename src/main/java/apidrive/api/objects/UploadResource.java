@@ -15,6 +15,7 @@ import apidrive.common.tree.Label;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.http.HttpDate;
 import apidrive.http.PlainTypeFilter;
+import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
@@ -108,7 +109,7 @@ public final class UploadResource {
         long partLength = isPart ? request.getContentLengthLong() : 0;
         Upload upload = isPart || isEmpty
                 ? uploads.append(id, 0, OptionalLong.empty(), part, partLength, checksum(request),
-                        () -> rateLimit.admit(request))
+                        () -> rateLimit.admit(request), RequestScope.admission(request))
                 : uploads.find(id);
         return describe(id, upload, Response.status(Response.Status.CREATED), request)
                 .header(AuthHeaders.SECRET, client.newSecret())
@@ -143,7 +144,7 @@ public final class UploadResource {
                 .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
         requireTokenIfUnlimited(id, request);
         Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),
-                checksum(request), () -> rateLimit.admit(request));
+                checksum(request), () -> rateLimit.admit(request), RequestScope.admission(request));
         return describe(id, upload, Response.noContent(), request).build();
     }
 

@@ -10,11 +10,9 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.directory.policy.Policies;
-import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestPath;
 import apidrive.http.form.Form;
 import apidrive.http.route.Route;
@@ -70,7 +68,6 @@ public final class PageFilter extends HttpFilter {
             "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
 
     private final transient Policies policies;
-    private final Bulkhead searches = new Bulkhead(1, "too many searches in the documentation are waiting");
 
     public PageFilter(Policies policies) {
         this.policies = policies;
@@ -96,7 +93,7 @@ public final class PageFilter extends HttpFilter {
             return;
         }
         if (isRead(request) && path.equals(SearchPage.PATH)) {
-            sendSearch(request, response);
+            send(SearchPage.render(query(request)).getBytes(StandardCharsets.UTF_8), type("html"), request, response);
             return;
         }
         boolean isFile = isRead(request) && isPage;
@@ -111,15 +108,6 @@ public final class PageFilter extends HttpFilter {
             chain.doFilter(request, response);
         } else {
             send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
-        }
-    }
-
-    private void sendSearch(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        try {
-            String page = searches.run(() -> SearchPage.render(query(request)));
-            send(page.getBytes(StandardCharsets.UTF_8), type("html"), request, response);
-        } catch (ProblemException e) {
-            ProblemAnswers.refusal(e, request).write(response);
         }
     }
 

@@ -18,7 +18,6 @@ import apidrive.cluster.membership.member.RejectionCounts;
 import apidrive.cluster.membership.member.RejectionReason;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
-import apidrive.common.batch.Client;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
@@ -62,7 +61,6 @@ public final class PeerHandler implements Handler {
         try {
             check(route, signer.sender(request::getHeader), request.getHeader(RequestSigner.RECEIVER) != null);
             call = signer.verify(route.path(), request::getHeader);
-            Client.exemptCurrent();
             body = Bodies.read(request.getInputStream(), Bodies.contentLength(request), route.maxBytes());
             call.check(body);
         } catch (ProblemException refused) {

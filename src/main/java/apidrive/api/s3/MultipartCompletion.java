@@ -14,13 +14,13 @@ import apidrive.api.s3.convert.MultipartChecksum;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.Precondition;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.http.Answer;
-import apidrive.http.LongPartLists;
 
 /** Completes a multipart upload. A repeated request gets the first result, and writes nothing. */
 record MultipartCompletion(S3Storage storage, S3Call call) {
@@ -37,9 +37,9 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
     }
 
     private Multipart.Result complete(MultipartUploads uploads, List<ListedPart> listed) throws IOException {
-        Multiparts.WithParts stored = uploads.withParts(0, LongPartLists.MAX_SHORT + 1);
-        if (stored.parts().size() > LongPartLists.MAX_SHORT) {
-            LongPartLists.admit(Multipart.MAX_PARTS);
+        Multiparts.WithParts stored = uploads.withParts(0, Multipart.FEW_PARTS + 1);
+        if (stored.parts().size() > Multipart.FEW_PARTS) {
+            call.drive().admission().moveTo(RequestClass.HEAVY);
             stored = uploads.withParts(0, Multipart.MAX_PARTS);
         }
         Multipart.Result result;

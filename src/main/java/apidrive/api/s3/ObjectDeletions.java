@@ -14,7 +14,6 @@ import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
-import apidrive.common.batch.Client;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.s3.KeyDeletions.Deletion;
@@ -65,7 +64,6 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
 
     /** If the directory refuses the batch, deletes its keys one by one, so that each gets its own result. */
     private List<XmlElement> delete(List<Deletion> batch) {
-        Client.yieldOrStop();
         try {
             Iterator<Optional<String>> markers = storage.deletions().delete(batch, call.caller()).iterator();
             return batch.stream().map(one -> deleted(one, markers.next())).toList();

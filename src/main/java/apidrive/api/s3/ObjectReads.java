@@ -116,7 +116,7 @@ record ObjectReads(S3Storage storage, S3Call call) {
 
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
     private RangeReader open(FileVersion file, ByteRanges.Span span) {
-        storage.responder().countDownload();
+        call.drive().admission().beginTransfer(span.length());
         RangeReader bytes = call.drive().open(call.key().path(), file).openRange(span.first(), span.last() + 1);
         RequestScope.onEnd(bytes::close);
         return bytes.await();

@@ -28,8 +28,8 @@ import apidrive.directory.account.AccessKeys;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.ConfiguredKey;
 import apidrive.http.Answer;
+import apidrive.http.Bodies;
 import apidrive.http.Drives;
-import apidrive.http.LargeBodies;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Protocol;
@@ -51,7 +51,6 @@ public final class S3Protocol implements Protocol {
     private final Optional<String> domain;
     private final InstantSource clock;
     private final BooleanSupplier isReady;
-    private final LargeBodies bodies = new LargeBodies();
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN; {@code isReady} is the readiness check of the node. */
     public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Optional<ConfiguredKey> configured,
@@ -152,17 +151,15 @@ public final class S3Protocol implements Protocol {
         BucketResolver resolver = new BucketResolver(storage, request, caller, sender -> drives.of(sender, http));
         BucketResolver.Target target = resolver.target(operation);
         String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
-        LargeBodies.Use<Answer> run = document -> {
+        try {
+            // Any other body is read first, because its digests are checked at its end.
+            boolean isStreamed = operation.isUpload() && request.body().length().orElse(-1) != 0;
+            byte[] document = isStreamed ? new byte[0] : Bodies.readLarge(http, request.body(), MAX_DOCUMENT_BYTES);
             // A guest may have held back its body until its permission has ended.
             BucketResolver.Target current =
                     target.drive().caller().isGuest() && mayHaveBody(http) ? resolver.target(operation) : target;
             return Operations.run(operation, storage,
                     new S3Call(request, document, current.drive(), current.space(), url, slow, resolver));
-        };
-        try {
-            // Any other body is read first, because its digests are checked at its end.
-            boolean isStreamed = operation.isUpload() && request.body().length().orElse(-1) != 0;
-            return isStreamed ? run.of(new byte[0]) : bodies.read(request.body(), MAX_DOCUMENT_BYTES, run);
         } catch (ProblemException e) {
             throw target.drive().caller().limit().explain(e);
         }

@@ -13,13 +13,14 @@ import java.util.function.Supplier;
 
 import apidrive.app.database.DirectoryAddressRoute.Answer;
 import apidrive.app.database.DirectoryLocation.Kind;
+import apidrive.cluster.failover.Failover;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.KnownDirectory.Position;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.directory.connection.ConnectionShares;
+import apidrive.directory.connection.ConnectionQueue;
 import apidrive.directory.connection.DirectoryRefusal;
 import apidrive.directory.connection.DirectorySource;
 import apidrive.directory.connection.DirectoryState;
@@ -140,8 +141,8 @@ public final class DirectoryFinder implements DirectorySource {
     }
 
     @Override
-    public ConnectionShares shares() {
-        return location.shares();
+    public ConnectionQueue queue() {
+        return location.queue();
     }
 
     @Override

@@ -16,7 +16,7 @@ import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
-import apidrive.directory.connection.ConnectionShares;
+import apidrive.directory.connection.ConnectionQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +45,8 @@ public final class DirectoryLocation implements AutoCloseable {
     private final DirectoryPort port;
     private final Optional<EmbeddedDirectory> embedded;
     private final boolean isCommand;
-    private final ConnectionShares nodePoolShares;
-    private final ConnectionShares directoryPoolShares;
+    private final ConnectionQueue nodePoolQueue;
+    private final ConnectionQueue directoryPoolQueue;
     private volatile Optional<Place> place = Optional.empty();
     private volatile NodeKey nodeKey;
     private boolean isClosed;
@@ -62,8 +62,8 @@ public final class DirectoryLocation implements AutoCloseable {
         this.port = new DirectoryPort(config, this::nodeKey);
         this.embedded = isEmbedded ? Optional.of(new EmbeddedDirectory(config.data())) : Optional.empty();
         this.isCommand = isCommand;
-        this.nodePoolShares = new ConnectionShares(config.postgres().pool() - CHUNK_CONNECTIONS);
-        this.directoryPoolShares = new ConnectionShares(config.directory().pool());
+        this.nodePoolQueue = new ConnectionQueue(config.postgres().pool() - CHUNK_CONNECTIONS);
+        this.directoryPoolQueue = new ConnectionQueue(config.directory().pool());
     }
 
     /** Returns how the place in use was found, at once; empty if there is none. */
@@ -71,9 +71,9 @@ public final class DirectoryLocation implements AutoCloseable {
         return place.map(Place::kind);
     }
 
-    /** Returns the shares that clients have of the pool in use, at once. */
-    ConnectionShares shares() {
-        return kind().equals(Optional.of(Kind.NODE_DATABASE)) ? nodePoolShares : directoryPoolShares;
+    /** Returns the queue for the pool in use, at once. */
+    ConnectionQueue queue() {
+        return kind().equals(Optional.of(Kind.NODE_DATABASE)) ? nodePoolQueue : directoryPoolQueue;
     }
 
     /** Returns the node on whose machine the directory is; empty for a database of its own, or if unknown. */

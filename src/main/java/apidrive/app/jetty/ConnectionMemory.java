@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.common.gate.GateLimits;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 /**
@@ -19,7 +20,6 @@ import com.sun.management.UnixOperatingSystemMXBean;
  * burst of such headers would fill the heap. Thread-safe.
  */
 final class ConnectionMemory {
-    private static final int HEAP_SHARE = 8;
     private static final int LARGE_BYTES = 2 * CONNECTION_BYTES;  // more than a usual upload adds
     private static final int EVICTED_SHARE = 16;  // one at a time, each new connection would search all others
 
@@ -51,11 +51,10 @@ final class ConnectionMemory {
         this.connectionBytes = connectionBytes;
     }
 
-    /** Offers an eighth of the heap, and at most three quarters of the files that the process may open. */
-    static ConnectionMemory ofProcess(boolean hasTls) {
+    /** Offers its part of the heap, and at most three quarters of the files that the process may open. */
+    static ConnectionMemory ofProcess(GateLimits limits, boolean hasTls) {
         int each = CONNECTION_BYTES + (hasTls ? TlsConnection.HEAP_BYTES : 0);
-        return new ConnectionMemory(
-                Math.min(Runtime.getRuntime().maxMemory() / HEAP_SHARE, maxOpenFiles() * 3 / 4 * each), each);
+        return new ConnectionMemory(Math.min(limits.connectionBytes(), maxOpenFiles() * 3 / 4 * each), each);
     }
 
     /** Counts a new connection; may evict any connection, also this one. */
@@ -108,7 +107,7 @@ final class ConnectionMemory {
     }
 
     /** Returns how many files and sockets the process may have open. */
-    static long maxOpenFiles() {
+    private static long maxOpenFiles() {
         long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount() : 0;
         return files > 0 ? Math.min(files, Integer.MAX_VALUE) : Integer.MAX_VALUE;

@@ -8,10 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-import apidrive.common.batch.FairQueue;
 import apidrive.common.net.ClientNetwork;
 import apidrive.common.net.HeaderMemory;
-import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.connection.GateFilter;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
@@ -47,7 +46,6 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
     private final ConnectionMemory memory;
     private final String address;
-    private final ParserTurns turns;
     /** The layer below TLS, which knows its idle time, and closes without writing to the client. */
     private final EndPoint socket;
     /** Never shrinks, because the parser keeps its buffers for the next request. */
@@ -56,33 +54,20 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private volatile int items;
     private volatile int trailerBytes;
     private volatile int bufferBytes;
-    private volatile boolean isInHandshake;
     private volatile boolean isEvicted;
     private volatile boolean hasWriteFailed;
 
-    CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory,
-            FairQueue parsers) {
+    CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory) {
         super(http, connector, endPoint);
         this.memory = memory;
         this.address = addressOf(endPoint);
-        this.turns = new ParserTurns(parsers, address);
         this.socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
-        this.isInHandshake = socket != endPoint;
     }
 
     /** Returns the IPv4 address or IPv6 /56 of the client; empty if the connection has ended. */
-    static String addressOf(EndPoint endPoint) {
+    private static String addressOf(EndPoint endPoint) {
         return endPoint.getRemoteSocketAddress() instanceof InetSocketAddress client
                 ? ClientNetwork.site(client.getAddress()) : "";
-    }
-
-    /** Whether the connection has TLS, and {@link #endHandshake} has not been called. */
-    boolean isInHandshake() {
-        return isInHandshake;
-    }
-
-    void endHandshake() {
-        isInHandshake = false;
     }
 
     /** Counts heap that the TLS layer holds for this connection; a negative number frees it. */
@@ -124,20 +109,11 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     @Override
     public void onClose(Throwable cause) {
         memory.remove(this);
-        turns.close();
         super.onClose(cause);
     }
 
     @Override
     public void onFillable() {
-        if (isInHandshake) {
-            readRequests();  // a handshake has waited in its own queue
-        } else {
-            turns.run(this::readRequests, getExecutor());
-        }
-    }
-
-    private void readRequests() {
         super.onFillable();
         countBytes();  // of a header that is not complete yet
     }
@@ -153,7 +129,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
             public void send(MetaData.Request head, MetaData.Response response, boolean isLast, ByteBuffer content,
                     Callback callback) {
                 Request request = response == null ? null : getHttpChannel().getRequest();
-                if (request != null && (hasWriteFailed || request.getAttribute(SlowClientFilter.REACHED) == null)) {
+                if (request != null && (hasWriteFailed || request.getAttribute(GateFilter.REACHED) == null)) {
                     getGenerator().setPersistent(false);  // after a failed write, no further request is accepted
                 }
                 super.send(head, response, isLast, content, new Callback.Nested(callback) {
@@ -213,9 +189,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                     bufferBytes = getInputBufferSize() / BUFFER_DIVISOR;
                 }
                 countBytes();
-                boolean shouldHandle = super.headerComplete();
-                getHttpChannel().getRequest().setAttribute(SlowClientFilter.END_PARSING, turns.endOfTurn());
-                return shouldHandle;
+                return super.headerComplete();
             }
 
             @Override

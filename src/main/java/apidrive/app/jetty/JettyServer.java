@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.gate.GateLimits;
 import apidrive.common.job.JobRunner;
 import apidrive.common.net.HeaderMemory;
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
@@ -51,8 +51,6 @@ public final class JettyServer {
     private static final long STOP_MILLIS = 10_000;  // time for running requests to finish
 
     private final ConnectionMemory memory;
-    private final FairQueue newConnections = FairConnector.newQueue();
-    private final FairQueue parsers = ParserTurns.newQueue();
     private final Server server;
     private final WebAppContext webapp = new WebAppContext();
     private final ServerConnector connector;
@@ -69,7 +67,7 @@ public final class JettyServer {
                 new ArrayByteBufferPool(0, BUFFER_STEP_BYTES, OUTPUT_BYTES));  // the default pools only up to 64 KiB
         this.serve = config.serve();
         this.tls = serve.tls().map(files -> TlsContext.start(files, config.url(), jobs));
-        this.memory = ConnectionMemory.ofProcess(tls.isPresent());
+        this.memory = ConnectionMemory.ofProcess(GateLimits.of(config), tls.isPresent());
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setHeaderCacheCaseSensitive(true);  // otherwise Jetty changes the case of values that S3 clients sign
@@ -100,14 +98,14 @@ public final class JettyServer {
         HttpConnectionFactory connections = new HttpConnectionFactory(http) {
             @Override
             public Connection newConnection(Connector accepting, EndPoint endPoint) {
-                CountedConnection connection = new CountedConnection(http, accepting, endPoint, memory, parsers);
+                CountedConnection connection = new CountedConnection(http, accepting, endPoint, memory);
                 connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
                 return configure(connection, accepting, endPoint);
             }
         };
         connections.setInputBufferSize(INPUT_BYTES);
-        ServerConnector added = tls.isEmpty() ? new FairConnector(server, newConnections, connections)
-                : new FairConnector(server, newConnections, tls.get().connections(newConnections), connections);
+        ServerConnector added = tls.isEmpty() ? new ServerConnector(server, connections)
+                : new ServerConnector(server, tls.get().connections(), connections);
         added.setHost(serve.host());
         added.setPort(port);
         added.setAcceptQueueSize(ACCEPT_QUEUE);

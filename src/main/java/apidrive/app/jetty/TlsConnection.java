@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-import apidrive.common.batch.FairQueue;
+import apidrive.directory.log.Event;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.io.ssl.SslConnection;
@@ -20,8 +20,7 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
- * A TLS connection whose handshake steps wait in a {@link FairQueue}. A step costs the server milliseconds and the
- * client almost nothing, so one address could otherwise occupy all threads. A silent client holds no place.
+ * A TLS connection that counts the memory of its handshake, and limits the records that carry no data.
  *
  * <p>Plain HTTP gets an explanation. Rejected: a redirect, which would hide that a client sends its password
  * unencrypted; and Jetty's protocol detection, during which {@link ConnectionMemory} would not count the connection.
@@ -47,17 +46,12 @@ final class TlsConnection extends SslConnection {
     private static final String PLAIN_ANSWER = "HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\n"
             + "Content-Length: " + ADVICE.length() + "\r\nConnection: close\r\n\r\n" + ADVICE;
 
-    private final FairQueue queue;
-    private final String address;
     private final AtomicLong handshakeHeap = new AtomicLong();
     private final AtomicLong emptyRecords = new AtomicLong();
-    private volatile FairQueue.Ticket latestTicket;
     private volatile boolean hasInput;
 
-    TlsConnection(Connector connector, SslContextFactory tls, EndPoint socket, SSLEngine engine, FairQueue queue) {
+    TlsConnection(Connector connector, SslContextFactory tls, EndPoint socket, SSLEngine engine) {
         super(connector.getByteBufferPool(), connector.getExecutor(), tls, socket, engine);
-        this.queue = queue;
-        this.address = CountedConnection.addressOf(socket);
         addHandshakeListener(new SslHandshakeListener() {
             @Override
             public void handshakeSucceeded(Event event) throws SSLException {
@@ -66,34 +60,9 @@ final class TlsConnection extends SslConnection {
                     session.invalidate();
                     throw refuse("too many signature algorithms");
                 }
-                http().endHandshake();
                 countHandshakeHeap(-Math.min(handshakeHeap.get(), USUAL_HANDSHAKE_HEAP));
-                leaveQueue();  // this thread may go on with the first request
             }
         });
-    }
-
-    @Override
-    public void onFillable() {
-        if (!http().isInHandshake()) {
-            super.onFillable();
-            return;
-        }
-        FairQueue.Ticket ticket = queue.enter(address);
-        latestTicket = ticket;
-        ticket.admitted().thenAcceptAsync(isAdmitted -> {
-            if (isAdmitted) {
-                super.onFillable();
-            } else {
-                getEndPoint().close();
-            }
-        }, getExecutor()).whenComplete((done, failure) -> ticket.release());
-    }
-
-    @Override
-    public void onClose(Throwable cause) {
-        leaveQueue();
-        super.onClose(cause);
     }
 
     @Override
@@ -138,11 +107,5 @@ final class TlsConnection extends SslConnection {
     private void countHandshakeHeap(long bytes) {
         handshakeHeap.addAndGet(bytes);
         http().countTlsBytes(bytes);
-    }
-
-    private void leaveQueue() {
-        if (latestTicket != null) {
-            latestTicket.release();
-        }
     }
 }

@@ -12,7 +12,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 
-import apidrive.common.batch.FairQueue;
 import apidrive.common.config.TlsFiles;
 import apidrive.common.job.JobRunner;
 import apidrive.common.tls.CertificateJob;
@@ -42,7 +41,7 @@ final class TlsContext extends SslContextFactory.Server {
     TlsContext(Supplier<ServerCertificate> certificates) {
         this.certificates = certificates;
         setIncludeProtocols("TLSv1.3", "TLSv1.2");
-        setRenegotiationAllowed(false);  // it would bypass the queue of handshakes
+        setRenegotiationAllowed(false);  // one connection could cause any number of handshakes
         setSslContext(currentContext());
     }
 
@@ -63,12 +62,12 @@ final class TlsContext extends SslContextFactory.Server {
         return new TlsContext(job::current);
     }
 
-    /** Returns the TLS layer of one connector, whose handshakes wait in {@code queue}. */
-    ConnectionFactory connections(FairQueue queue) {
+    /** Returns the TLS layer of one connector. */
+    ConnectionFactory connections() {
         return new SslConnectionFactory(this, HttpVersion.HTTP_1_1.asString()) {
             @Override
             protected SslConnection newSslConnection(Connector connector, EndPoint socket, SSLEngine engine) {
-                return new TlsConnection(connector, TlsContext.this, socket, engine, queue);
+                return new TlsConnection(connector, TlsContext.this, socket, engine);
             }
         };
     }

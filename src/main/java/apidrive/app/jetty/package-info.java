@@ -1,7 +1,7 @@
 /**
  * The web server of {@code serve}. {@link JettyServer} configures Jetty, and deploys the WAR in it.
  *
- * <p>The other classes limit what a client can cost before its request reaches the node's own queues.
+ * <p>The other classes limit the size and the memory of what arrives before a request reaches the gate.
  * {@link FairConnector} lets addresses take turns, and {@link ConnectionMemory} gives each a share of the heap.
  * {@link TlsConnection} and {@link CountedConnection} apply both to TLS and to HTTP.
  *

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +40,6 @@ import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.write.ReplicatedWriter;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.replication.write.WriteResult;
-import apidrive.common.batch.Client;
 import apidrive.common.job.Futures;
 import apidrive.common.owner.Owner;
 import apidrive.common.placement.Placement;
@@ -55,11 +55,13 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  * fetches those that this node does not have. Thread-safe.
  */
 public final class ReplicatedChunks {
+    private static final int BACKLOG = 256;  // chunks: enough to fill the transactions of all writers
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration REMOTE_CACHE_TTL = Duration.ofSeconds(5);  // short: the chunk may be deleted
     private static final int ENTRY_OVERHEAD = 256;  // bytes of heap that a cached chunk takes besides its data
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
+    private final AtomicInteger unconfirmed = new AtomicInteger();
     private final ChunkService local;
     private final ClusterView network;
     private final ReplicatedWriter writer;
@@ -118,9 +120,7 @@ public final class ReplicatedChunks {
      */
     public WriteResult store(Chunk chunk, WriteConcern writeConcern, Owner owner) {
         try {
-            CompletableFuture<WriteResult> stored = submit(chunk, writeConcern, owner);
-            Client.current().ifPresent(Client::endTurn);  // so that more of the client's chunks share a commit
-            return stored.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return submit(chunk, writeConcern, owner).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw Futures.cause(e);
         } catch (TimeoutException e) {
@@ -133,8 +133,7 @@ public final class ReplicatedChunks {
 
     /** Stores the chunk like {@link #store}, without waiting. May throw BUSY instead of returning a future. */
     public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Owner owner) {
-        return writer.lease(chunk, writeConcern, owner)
-                .thenApply(stored -> new WriteResult(withRealTime(stored.info()), stored.replicas()));
+        return track(writer.lease(chunk, writeConcern, owner));
     }
 
     /**
@@ -144,7 +143,17 @@ public final class ReplicatedChunks {
      */
     public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {
-        return writer.store(chunk, writeConcern, pin, object)
+        return track(writer.store(chunk, writeConcern, pin, object));
+    }
+
+    /** Whether many chunks wait to be stored. An upload then sends one at a time, so that small files pass soon. */
+    public boolean hasBacklog() {
+        return unconfirmed.get() >= BACKLOG;
+    }
+
+    private CompletableFuture<WriteResult> track(CompletableFuture<WriteResult> write) {
+        unconfirmed.incrementAndGet();
+        return write.whenComplete((stored, failure) -> unconfirmed.decrementAndGet())
                 .thenApply(stored -> new WriteResult(withRealTime(stored.info()), stored.replicas()));
     }
 

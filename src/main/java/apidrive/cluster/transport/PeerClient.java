@@ -19,7 +19,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
-import apidrive.common.batch.Client;
 import apidrive.common.job.Futures;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
@@ -156,13 +155,12 @@ public final class PeerClient implements AutoCloseable {
             timeoutTask.cancel(false);
             measurement.finish(bytes, failure);
         });
-        String clientAddress = Client.currentAddress();
         hosts.resolve(PeerAddress.stripBrackets(peer.getHost())).whenComplete((known, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(translate(peer, failure));
             } else if (!answer.isDone()) {
                 Request request = new Request(node, peer, path, body, RequestSigner.digest(body), maxBytes, answer);
-                queues.enqueue(peer, path, clientAddress, answer,
+                queues.enqueue(peer, path, answer,
                         () -> CompletableFuture.allOf(exchange(request, true), answer));
             }
         });

@@ -11,8 +11,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 
 /**
  * Lets calls wait for the connections to a peer. Each route has a share of them, so slow transfers cannot hold up
- * heartbeats, and within a route so has each client's address. The queue of Apache's pool is no use here: a call
- * cannot leave it. Thread-safe.
+ * heartbeats. The queue of Apache's pool is no use here: a call cannot leave it. Thread-safe.
  */
 final class PeerQueues {
     private final LoadingCache<URI, FairQueue> byPeer;  // a ticket keeps its queue alive
@@ -28,12 +27,10 @@ final class PeerQueues {
     /**
      * Starts a call when a connection is free for it, unless {@code answer} has completed by then. Never blocks.
      *
-     * @param client the address of the client that has caused the call; empty text for none
-     * @param start  returns a future that completes when the call no longer uses or awaits a connection
+     * @param start returns a future that completes when the call no longer uses or awaits a connection
      */
-    void enqueue(URI peer, String route, String client, CompletableFuture<?> answer,
-            Supplier<CompletableFuture<?>> start) {
-        FairQueue.Ticket ticket = byPeer.get(peer).enterInGroup(route, client);
+    void enqueue(URI peer, String route, CompletableFuture<?> answer, Supplier<CompletableFuture<?>> start) {
+        FairQueue.Ticket ticket = byPeer.get(peer).enter(route);
         CompletableFuture<Object> waited = CompletableFuture.anyOf(ticket.admitted(), answer);
         waited.thenComposeAsync(any -> start.get(), waited.isDone() ? Runnable::run : starter)
                 .whenComplete((any, failure) -> {

@@ -5,7 +5,9 @@ import static apidrive.common.problem.Problem.BUSY;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * write is committed at once. After a batch of several writes, the next transaction waits a few milliseconds for a
  * batch of the same size. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the flush.) The
  * more transactions are running, the larger a batch must be to start another, because PostgreSQL is fastest with a few
- * large transactions. The queue is bounded, clients take turns in it, and a write that has waited too long is refused.
+ * large transactions. The queue is bounded, and a write that has waited too long is refused.
  *
  * @param <W> what is written, such as a chunk
  * @param <R> the result of a write
@@ -52,7 +54,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private final long maxWaitNanos;
     private final int capacity;
     private final LongSupplier clock;
-    private final RoundRobinQueue<QueuedWrite<W, R>> queue;
+    private final Queue<QueuedWrite<W, R>> queue;
     private final List<Thread> writers = new ArrayList<>();
     private int inFlight;
     private int expected = 1;
@@ -77,7 +79,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         this.limits = limits;
         this.maxWaitNanos = maxWait.toNanos();
         this.capacity = capacity;
-        this.queue = new RoundRobinQueue<>(capacity);
+        this.queue = new LinkedBlockingQueue<>(capacity);
         this.clock = clock;
         this.expectedUntil = clock.getAsLong();
         for (int i = 0; i < limits.writers(); i++) {
@@ -140,7 +142,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
 
     private CompletableFuture<R> add(W write) {
         QueuedWrite<W, R> waiting = new QueuedWrite<>(write, clock.getAsLong(), new CompletableFuture<>());
-        if (stopping || !queue.offer(Client.currentAddress(), waiting)) {
+        if (stopping || !queue.offer(waiting)) {
             throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
         }
         return waiting.result();

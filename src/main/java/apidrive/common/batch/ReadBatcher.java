@@ -9,9 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -21,7 +23,7 @@ import apidrive.common.job.Futures;
 /**
  * Runs concurrent reads in shared statements, like {@link GroupCommit} for writes. If a permit is free, a read runs at
  * once on the caller's thread. The others wait; when a permit is released, the first of them reads for itself and for
- * those behind it. Addresses take turns. Queue length and waiting time are limited. Thread-safe.
+ * those behind it. Queue length and waiting time are limited. Thread-safe.
  *
  * @param <K> the key, such as the id of a chunk
  * @param <V> the value
@@ -39,7 +41,7 @@ public final class ReadBatcher<K, V> {
 
     private final Function<Set<K>, Map<K, V>> statement;
     private final int maxKeys;
-    private final RoundRobinQueue<QueuedRead<K, V>> queue;
+    private final Queue<QueuedRead<K, V>> queue;
     private int freePermits;
 
     /**
@@ -50,7 +52,7 @@ public final class ReadBatcher<K, V> {
         this.statement = statement;
         this.maxKeys = maxKeys;
         this.freePermits = readers;
-        this.queue = new RoundRobinQueue<>(capacity);
+        this.queue = new LinkedBlockingQueue<>(capacity);
     }
 
     /**
@@ -75,7 +77,7 @@ public final class ReadBatcher<K, V> {
             freePermits--;
             return true;
         }
-        if (!queue.offer(Client.currentAddress(), request)) {
+        if (!queue.offer(request)) {
             throw busy(null);
         }
         return false;
@@ -98,7 +100,7 @@ public final class ReadBatcher<K, V> {
     }
 
     private synchronized boolean dequeue(QueuedRead<K, V> request) {
-        return queue.remove(Client.currentAddress(), request);
+        return queue.remove(request);
     }
 
     private Map<K, V> read(QueuedRead<K, V> request) {
@@ -118,7 +120,7 @@ public final class ReadBatcher<K, V> {
     /** Adds waiting reads to the group, in their order, as long as there is room for their keys. Returns all keys. */
     private synchronized Set<K> gather(List<QueuedRead<K, V>> group) {
         Set<K> ids = new LinkedHashSet<>(group.get(0).ids());
-        while (!queue.isEmpty() && ids.size() + queue.next().ids().size() <= maxKeys) {
+        while (!queue.isEmpty() && ids.size() + queue.element().ids().size() <= maxKeys) {
             QueuedRead<K, V> next = queue.poll();
             ids.addAll(next.ids());
             group.add(next);

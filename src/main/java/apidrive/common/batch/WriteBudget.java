@@ -18,7 +18,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  * Slows down an owner whose small requests write many bytes of rows, as copies of folders do. Quotas count only the
  * rows that stay, but rows that are rolled back, replaced or deleted take room on disk until PostgreSQL vacuums them.
  * Each owner has a token bucket, and addresses also {@linkplain RowWriter share one}. Jobs, which have no
- * {@link Client}, are not limited. Thread-safe.
+ * client, are not limited. Thread-safe.
  */
 public final class WriteBudget {
     private static final long FREE_BYTES = 4 << 10;  // of each write, so that ordinary ones cost nothing
@@ -44,7 +44,7 @@ public final class WriteBudget {
 
     /** Counts the bytes of one write, also if it is rolled back. */
     public void add(RowWriter writer, long bytes) {
-        if (bytes > FREE_BYTES && Client.current().isPresent()) {
+        if (bytes > FREE_BYTES) {
             long nanos = (bytes - FREE_BYTES) * NANOS_PER_BYTE;
             take(writer.own(), nanos);
             writer.shared().ifPresent(bucket -> take(bucket, Math.min(nanos / SHARED_FACTOR, MAX_SHARED_NANOS)));
@@ -78,7 +78,7 @@ public final class WriteBudget {
         if (wait.isZero()) {
             return;
         }
-        FairQueue.Ticket place = waiters.enter(Client.current());
+        FairQueue.Ticket place = waiters.enter("");
         if (!place.admitted().join()) {
             throw busy(wait);
         }
@@ -96,7 +96,6 @@ public final class WriteBudget {
     public Duration requireShortWait(RowWriter writer) {
         Optional<Duration> wait = Stream.concat(Stream.of(writer.own()), writer.shared().stream())
                 .map(fullAt::getIfPresent).filter(Objects::nonNull)
-                .filter(any -> Client.current().isPresent())
                 .map(full -> Duration.ofNanos(full - System.nanoTime() - BURST_BYTES * NANOS_PER_BYTE))
                 .filter(time -> !time.isNegative()).max(Comparator.naturalOrder());
         if (wait.filter(time -> time.compareTo(MAX_WAIT) > 0).isPresent()) {

@@ -4,7 +4,6 @@ import static apidrive.common.config.Setting.*;
 import static apidrive.common.config.SettingValues.HTTP_URL_RULE;
 import static apidrive.common.config.SettingValues.MAX_COPIES;
 import static apidrive.common.config.SettingValues.MAX_PORT;
-import static apidrive.common.config.SettingValues.MAX_TRANSFERS;
 import static apidrive.common.config.SettingValues.httpUrl;
 import static apidrive.common.config.SettingValues.name;
 
@@ -141,8 +140,7 @@ public final class ConfigReader {
 
     private NodeConfig.Objects objects() {
         long max = values.size(OBJECT_BYTES, MIN_OBJECT, MAX_OBJECT);
-        return new NodeConfig.Objects(max, (int) values.number(UPLOADS, 1, MAX_TRANSFERS),
-                (int) values.number(DOWNLOADS, 1, MAX_TRANSFERS),
+        return new NodeConfig.Objects(max,
                 values.duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
     }
 

@@ -63,7 +63,7 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
     /**
      * The limits for slow clients.
      *
-     * @param maxWait how long a transfer may wait in the queue
+     * @param maxWait how long a request may wait in a queue that does not move
      */
     public record Transfers(Duration maxPause, Duration maxWait) {
     }
@@ -112,11 +112,9 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
      * Limits of objects.
      *
      * @param maxBytes       maximum size of an object in bytes
-     * @param uploads        maximum number of concurrent uploads
-     * @param downloads      maximum number of concurrent downloads
      * @param uploadLifetime how long a resumable upload is kept after its last request
      */
-    public record Objects(long maxBytes, int uploads, int downloads, Duration uploadLifetime) {
+    public record Objects(long maxBytes, Duration uploadLifetime) {
     }
 
     /**

@@ -100,14 +100,9 @@ public enum Setting {
             + "to 1048576; the same on all nodes"),
 
     OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
-    UPLOADS("32", "Concurrent uploads of files and objects, 1 to 10000; each uses a server thread and up to 3 MiB of "
-            + "heap; further requests wait"),
-    DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
-            + "requests wait"),
     TRANSFER_PAUSE("10m", "How long a client may pause in an upload or download, 1s to 1d; "
             + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
-    TRANSFER_WAIT("1m", "How long a request waits in a queue before it gets 503, 0s to 1h; "
-            + "requests other than transfers wait for at least 5 seconds"),
+    TRANSFER_WAIT("1m", "How long a request waits in a queue that does not move before it gets 503, 0s to 1h"),
     UPLOAD_LIFETIME("1d", "How long a resumable upload is kept after its last request, 1s to 366d"),
     UNCONFINED_CONVERTERS("false", "Whether ffmpeg and heif-convert make thumbnails even where bubblewrap cannot "
             + "confine them; a flaw in them then gives an uploaded file the drive's keys"),

@@ -123,11 +123,6 @@ public final class Settings {
         return errors;
     }
 
-    private static int count(Map<String, String> environment, String name) {
-        String text = environment.getOrDefault(name, "");
-        return text.matches("\\d{1,4}") ? Integer.parseInt(text) : 1;
-    }
-
     /** Other programs also use names such as PASSWORD, so Hifadhi's variables count only together with SHARD_KEY. */
     private void readHifadhiVariables(Map<String, String> environment) {
         if (!environment.getOrDefault("SHARD_KEY", "").isBlank()) {
@@ -135,13 +130,6 @@ public final class Settings {
             put(Setting.HIFADHI_HOME_PAGE, "true", Origin.DEFAULT);
             put(Setting.CACHE_BYTES, Long.toString(Runtime.getRuntime().maxMemory() / 100 * HIFADHI_CACHE_PERCENT),
                     Origin.DEFAULT);
-            int requests = count(environment, "WORKERS") * count(environment, "THREADS");
-            for (Setting limit : List.of(Setting.UPLOADS, Setting.DOWNLOADS)) {
-                // Hifadhi queues excess requests longer than a node does, so only ever raise the limit.
-                if (requests > Integer.parseInt(text(limit))) {
-                    put(limit, Integer.toString(requests), Origin.ENVIRONMENT);
-                }
-            }
             HIFADHI_VARIABLES.forEach((name, setting) -> Optional.ofNullable(environment.get(name))
                     .ifPresent(text -> put(setting, text, Origin.ENVIRONMENT)));
         }

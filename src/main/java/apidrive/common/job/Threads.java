@@ -1,9 +1,9 @@
 package apidrive.common.job;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 
 /** Creates daemon threads, which do not keep the process alive, and lets a thread wait. */
 public final class Threads {
@@ -47,10 +47,14 @@ public final class Threads {
         return true;
     }
 
-    /** Whether a thread is running Java code, or waiting only for a processor. False while it waits for a socket. */
-    public static boolean isComputing(Thread thread) {
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
-        return info != null && info.getThreadState() == Thread.State.RUNNABLE && !info.isInNative();
+    /** Takes a permit; returns false after {@code maxWait}. An interrupted thread takes only one that is free. */
+    public static boolean acquire(Semaphore permits, Duration maxWait) {
+        try {
+            return permits.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return permits.tryAcquire();
+        }
     }
 
     /** Sleeps. Returns false if the thread was interrupted, and leaves its interrupt flag set. */

@@ -55,15 +55,6 @@ public final class Database {
         void workEnded(boolean hasWritten);
     }
 
-    /** What a {@link Limit} may treat differently. */
-    public enum Workload {
-        USUAL,
-        /** May hold its connection for seconds. */
-        LONG,
-        /** Reads that one account can make slow for many other clients, as by sharing much with them. */
-        SLOWED_BY_OTHERS
-    }
-
     /** Runs each work with its connection, possibly after a wait. */
     public interface Limit {
         <T> T run(Supplier<T> work);
@@ -74,11 +65,6 @@ public final class Database {
          */
         default <T> T runRepeatable(Function<Optional<Duration>, T> work) {
             return run(() -> work.apply(Optional.empty()));
-        }
-
-        /** Returns the limit for {@link Database#forWorkload}. */
-        default Limit forWorkload(Workload workload) {
-            return this;
         }
     }
 
@@ -91,11 +77,6 @@ public final class Database {
         @Override
         public <T> T runRepeatable(Function<Optional<Duration>, T> work) {
             return outer.runRepeatable(first -> inner.runRepeatable(second -> work.apply(second.or(() -> first))));
-        }
-
-        @Override
-        public Limit forWorkload(Workload workload) {
-            return new NestedLimits(outer.forWorkload(workload), inner.forWorkload(workload));
         }
     }
 
@@ -126,11 +107,6 @@ public final class Database {
     /** Returns this database for work that must pass {@code outer}, and then any limit that it has already. */
     public Database withLimit(Limit outer) {
         return new Database(connections, new NestedLimits(outer, limit), beforeCommit, listener);
-    }
-
-    /** Returns this database for one kind of work, for which a limit may be stricter. */
-    public Database forWorkload(Workload workload) {
-        return new Database(connections, limit.forWorkload(workload), beforeCommit, listener);
     }
 
     /**

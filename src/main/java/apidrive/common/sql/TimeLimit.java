@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -21,8 +20,6 @@ public final class TimeLimit {
     private static final String SET_STATEMENT_TIMEOUT = "SET LOCAL statement_timeout = ";
     /** The {@link System#nanoTime} at which the limit of this thread ends. */
     private static final ThreadLocal<Long> END = new ThreadLocal<>();
-    /** The limit of the {@link #runStrictly} that this thread is in. */
-    private static final ThreadLocal<Duration> STRICT = new ThreadLocal<>();
 
     private TimeLimit() {
     }
@@ -37,18 +34,6 @@ public final class TimeLimit {
         try {
             return work.on(connection);
         } finally {
-            END.set(outer);
-        }
-    }
-
-    /** Like {@link #run}, but the work also cannot set a longer {@link #statementTimeout}. Do not nest calls. */
-    public static <T> T runStrictly(Duration limit, Supplier<T> work) {
-        Long outer = begin(limit);
-        STRICT.set(limit);
-        try {
-            return work.get();
-        } finally {
-            STRICT.remove();
             END.set(outer);
         }
     }
@@ -69,11 +54,6 @@ public final class TimeLimit {
         long end = System.nanoTime() + limit.toNanos();
         END.set(outer != null && outer - end < 0 ? outer : end);
         return outer;
-    }
-
-    /** Returns the milliseconds that this thread may give each statement, if it asks for {@code wanted}. */
-    public static long statementTimeout(Duration wanted) {
-        return Math.min(wanted.toMillis(), Objects.requireNonNullElse(STRICT.get(), wanted).toMillis());
     }
 
     /** Runs work whose statements may each take {@code timeout}, also if that exceeds the timeout of the socket. */
@@ -104,7 +84,7 @@ public final class TimeLimit {
     /** Replaces the timeout of each statement, until the transaction ends. */
     public static void setStatementTimeout(Connection connection, Duration timeout) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(SET_STATEMENT_TIMEOUT + statementTimeout(timeout));
+            statement.execute(SET_STATEMENT_TIMEOUT + timeout.toMillis());
         }
     }
 

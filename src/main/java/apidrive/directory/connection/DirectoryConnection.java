@@ -10,12 +10,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-import apidrive.common.batch.Client;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Database.Workload;
 import apidrive.directory.connection.DirectoryCheck.Passed;
 import apidrive.directory.connection.DirectorySource.Failover;
 import apidrive.directory.connection.UnconfirmedReads.EndedReads;
@@ -74,7 +72,7 @@ public final class DirectoryConnection implements AutoCloseable {
         this.damage = damage;
         this.connections = new ServerConnections(source::open);
         this.database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd).withLimit(damage)
-                .withLimit(new ConnectionShares.Limit(source::shares, this::isUp, Workload.USUAL));
+                .withLimit(new ConnectionQueue.Limit(source::queue, this::isUp));
     }
 
     /** Returns after the first check, whatever its result: a node serves chunks without the directory. */
@@ -179,10 +177,8 @@ public final class DirectoryConnection implements AutoCloseable {
         }
     }
 
-    /** While the directory is up, the pool is only busy, and a step without a timeout goes on waiting. */
     private boolean mayRetry(long deadline) {
-        return source.failover() == Failover.POSSIBLE && System.nanoTime() - deadline < 0
-                || Client.WAIT.get() != Client.Wait.LIMITED && isUp() && !timer.isShutdown();
+        return source.failover() == Failover.POSSIBLE && System.nanoTime() - deadline < 0;
     }
 
     private Optional<Server> synchronousServer(Passed passed) {

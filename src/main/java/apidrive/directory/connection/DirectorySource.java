@@ -35,8 +35,8 @@ public interface DirectorySource {
     /** Lends a connection for a request or a job. */
     Connection open() throws SQLException;
 
-    /** Returns the shares that clients have of the connections from {@link #open}. Never waits. */
-    ConnectionShares shares();
+    /** Returns the queue for the connections from {@link #open}. Never waits. */
+    ConnectionQueue queue();
 
     /** Lends a connection that no request can occupy, unless the directory {@link #isInNodeDatabase}. */
     Connection openForCheck() throws SQLException;

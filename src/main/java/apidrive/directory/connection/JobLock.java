@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import apidrive.common.job.Job;
 import apidrive.common.job.Progress;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Database.Workload;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 import org.slf4j.Logger;
@@ -57,7 +56,7 @@ public final class JobLock implements Job, AutoCloseable {
 
     /** The database for jobs. A transaction that has written throws NOT_READY unless this node holds the lock. */
     public Database database() {
-        return directory.database().forWorkload(Workload.LONG).withCheckBeforeCommit(this::requireHeld);
+        return directory.database().withCheckBeforeCommit(this::requireHeld);
     }
 
     /** Returns a job that runs {@code job} only while this node holds the lock. The job uses {@link #database}. */

@@ -1,7 +1,5 @@
 package apidrive.directory.dav;
 
-import static apidrive.common.sql.Database.Workload.SLOWED_BY_OTHERS;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
@@ -110,7 +108,7 @@ public final class Resources {
      */
     public void forEachById(List<Long> ids, Caller caller, Visitor visitor) throws IOException {
         for (List<Long> batch : Lists.partition(ids, PathDetails.BATCH)) {
-            for (PathDetails found : database.forWorkload(SLOWED_BY_OTHERS).inSnapshot(connection ->
+            for (PathDetails found : database.inSnapshot(connection ->
                     PathDetails.findByIds(connection, batch, caller))) {
                 visitor.visit(resource(found, List.of()));
             }

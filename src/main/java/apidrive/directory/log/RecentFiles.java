@@ -1,7 +1,5 @@
 package apidrive.directory.log;
 
-import static apidrive.common.sql.Database.Workload.SLOWED_BY_OTHERS;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -90,8 +88,7 @@ public final class RecentFiles {
             if (space.isOwn()) {
                 Fold.catchUp(database, space.name());
             }
-            List<Candidate> more = database.forWorkload(SLOWED_BY_OTHERS)
-                    .inSnapshot(connection -> candidates(connection, space.name(), caller));
+            List<Candidate> more = database.inSnapshot(connection -> candidates(connection, space.name(), caller));
             newest = Stream.concat(newest.stream(), more.stream())
                     .sorted(Comparator.comparing(Candidate::changedAt).reversed()).limit(CANDIDATES.items()).toList();
         }

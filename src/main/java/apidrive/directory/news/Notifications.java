@@ -1,7 +1,5 @@
 package apidrive.directory.news;
 
-import static apidrive.common.sql.Database.Workload.SLOWED_BY_OTHERS;
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -57,7 +55,7 @@ public final class Notifications {
 
     /** Returns the news of the last 14 days that the person has not seen. */
     public Unseen unseen(UUID person) {
-        return database.forWorkload(SLOWED_BY_OTHERS).inTransactionByIndex(connection -> {
+        return database.inTransactionByIndex(connection -> {
             Span span = Sql.first(connection, SEEN, row -> new Span(Instants.instant(row, 1),
                     Instants.instant(row, 2)), person, MAX_AGE.toString()).orElseThrow();
             return new Unseen(News.read(connection, person, span.from(), span.until()), span.until());

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.RowWriter;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.problem.ProblemException;
@@ -43,7 +42,6 @@ import apidrive.directory.right.Caller;
 public final class Rewinds {
     /** A comparison reads the whole folder, about 30,000 files a second. */
     private static final Duration MAX_COMPARISON = Duration.ofMinutes(10);
-    private static final int MAX_COMPARISONS = 2;  // each can have some GB of temporary files
     private static final int STEP_BYTES = 128;  // a row of a plan with its index entry
     /** How long the request itself runs steps, so that a small rewind has ended when the client gets its answer. */
     private static final Duration IN_REQUEST = Duration.ofSeconds(3);
@@ -83,7 +81,6 @@ public final class Rewinds {
     private final Database database;
     /** The steps of a plan that is rolled back or stopped are dead rows, which no quota counts. */
     private final WriteBudget planBudget = new WriteBudget();
-    private final Bulkhead comparisons = new Bulkhead(MAX_COMPARISONS, "other rewinds are being prepared");
 
     public Rewinds(Directory directory, Database database) {
         this.directory = directory;
@@ -115,8 +112,8 @@ public final class Rewinds {
 
     /** Returns what {@link #start} would change. */
     public Preview preview(FilePath folder, Instant moment, Caller caller, Preview.Query query) {
-        return comparisons.run(() -> read(folder, moment, caller, past -> TimeLimit.extend(past.connection(),
-                MAX_COMPARISON, same -> Preview.of(compare(past, folder, caller), query))));
+        return read(folder, moment, caller, past -> TimeLimit.extend(past.connection(),
+                MAX_COMPARISON, same -> Preview.of(compare(past, folder, caller), query)));
     }
 
     /**
@@ -130,14 +127,12 @@ public final class Rewinds {
         Instant now = directory.now();
         read(folder, moment, caller, past -> compare(past, folder, caller));  // checks the rights and the path
         planBudget.await(RowWriter.of(caller.owner()));
-        Rewind rewind = comparisons.run(() -> {
-            planBudget.requireShortWait(RowWriter.of(caller.owner()));
-            if (read(folder, moment, caller, past -> needsParent(compare(past, folder, caller), folder))) {
-                directory.createFolder(folder.parent(), caller);
-            }
-            return database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same ->
-                    plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now)));
-        });
+        planBudget.requireShortWait(RowWriter.of(caller.owner()));
+        if (read(folder, moment, caller, past -> needsParent(compare(past, folder, caller), folder))) {
+            directory.createFolder(folder.parent(), caller);
+        }
+        Rewind rewind = database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON,
+                same -> plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now)));
         long end = System.nanoTime() + IN_REQUEST.toNanos();
         try {
             while (!rewind.isFinished() && System.nanoTime() - end < 0) {

@@ -29,6 +29,8 @@ import apidrive.object.PartList;
 public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Settings settings,
         Optional<Result> result) {
     public static final int MAX_PARTS = 10_000;
+    /** A request that keeps more parts in memory, about 800 bytes for each, is a heavy one. */
+    public static final int FEW_PARTS = 1_000;
 
     /**
      * The properties of the object, which the client sends when it starts the upload.

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.Sql;
@@ -32,7 +31,6 @@ public final class Search {
     private static final Duration MAX_TIME = Duration.ofSeconds(10);
     /** After this, the newest changes of further spaces are left to the job. */
     private static final Duration MAX_CATCH_UP = Duration.ofSeconds(1);
-    private static final int MAX_RUNNING = 2;  // each search keeps a processor of the database busy
 
     /**
      * A page of matches, the best first.
@@ -46,7 +44,6 @@ public final class Search {
     private final Database database;
     private final Policies policies;
     private final Predicate<ChunkId> isBlocked;
-    private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, "too many searches are waiting");
 
     /** {@code isBlocked} is the block list of this node; a file whose root is on it gives no passage. */
     public Search(Database database, Policies policies, Predicate<ChunkId> isBlocked) {
@@ -56,30 +53,27 @@ public final class Search {
     }
 
     /**
-     * Returns up to {@code limit} matches, and at most about 1 MiB of them. Throws BUSY, and FILE_NOT_FOUND if the
+     * Returns up to {@code limit} matches, and at most about 1 MiB of them. Throws FILE_NOT_FOUND if the
      * caller may not see the folder of the query.
      */
     public Result find(Query query, Caller caller, Cursor after, int limit) {
         Caller person = caller.withoutAdministration();
-        return searchLimit.run(() -> {
-            Scope scope = database.inTransactionByIndex(connection -> query.folder().isPresent()
-                    ? Scope.ofFolder(connection, PathLookup.require(connection, query.folder().get(), person))
-                    : Scope.ofCaller(connection, person, !policies.current().isPrivate()));
-            catchUp(scope.spaceNames(kind -> kind != Scope.Kind.SHARE));
-            Fold.catchUpBriefly(database, scope.spaceNames(Scope.Kind.SHARE::equals).distinct().toList());
-            return page(new Results(query, person, after, limit, isBlocked), scope);
-        });
+        Scope scope = database.inTransactionByIndex(connection -> query.folder().isPresent()
+                ? Scope.ofFolder(connection, PathLookup.require(connection, query.folder().get(), person))
+                : Scope.ofCaller(connection, person, !policies.current().isPrivate()));
+        catchUp(scope.spaceNames(kind -> kind != Scope.Kind.SHARE));
+        Fold.catchUpBriefly(database, scope.spaceNames(Scope.Kind.SHARE::equals).distinct().toList());
+        return page(new Results(query, person, after, limit, isBlocked), scope);
     }
 
     /**
      * Returns the numbers of the entries that a query finds, in its order. The result is never cut short: this throws
-     * BUSY if the queue is full, and TOO_LARGE if the query finds too much or takes too long.
+     * TOO_LARGE if the query finds too much or takes too long.
      */
     public List<Long> find(TreeQuery query) {
-        return searchLimit.run(() -> {
-            catchUp(query.tops().stream().map(TreeQuery.Top::space));
-            return within(TimeLimit.OF_REQUEST, query::run);
-        }).orElseThrow(() -> TOO_LARGE.because("the search took too long; search in a smaller folder"));
+        catchUp(query.tops().stream().map(TreeQuery.Top::space));
+        return within(TimeLimit.OF_REQUEST, query::run)
+                .orElseThrow(() -> TOO_LARGE.because("the search took too long; search in a smaller folder"));
     }
 
     /** If shares or {@code public} use up the time, the caller still gets the matches in its own spaces. */

@@ -4,16 +4,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.GateLimits;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
  * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and
- * about 40 ms; at most two are computed concurrently, and one for each address. Methods throw BUSY.
+ * about 40 ms; at most {@link GateLimits#PASSWORD_HASHES} are computed at a time.
  */
 public final class Argon2Hash {
     private static final int MEMORY_KIB = 19_456;  // OWASP's minimum for t = 2, p = 1
@@ -23,7 +24,7 @@ public final class Argon2Hash {
     private static final int HASH_BYTES = 32;
     private static final Pattern PHC = Pattern.compile(
             "\\$argon2id\\$v=19\\$m=(\\d{1,7}),t=(\\d{1,3}),p=(\\d{1,2})\\$([A-Za-z0-9+/]+)\\$([A-Za-z0-9+/]+)");
-    private static final Bulkhead HASHES = new Bulkhead(2, "too many passwords are being checked");
+    private static final Semaphore HASHES = new Semaphore(GateLimits.PASSWORD_HASHES, true);
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Argon2Hash() {
@@ -55,12 +56,15 @@ public final class Argon2Hash {
         Argon2Parameters parameters = new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13).withMemoryAsKB(memory).withIterations(iterations)
                 .withParallelism(lanes).withSalt(salt).build();
-        return HASHES.run(() -> {
+        HASHES.acquireUninterruptibly();  // soon, because the other callers only compute
+        try {
             Argon2BytesGenerator generator = new Argon2BytesGenerator();
             generator.init(parameters);
             byte[] hash = new byte[length];
             generator.generateBytes(secret.getBytes(StandardCharsets.UTF_8), hash);
             return hash;
-        });
+        } finally {
+            HASHES.release();
+        }
     }
 }

@@ -3,7 +3,6 @@ package apidrive.directory.secret;
 import java.lang.ref.SoftReference;
 import java.util.List;
 
-import apidrive.common.batch.Bulkhead;
 import com.nulabinc.zxcvbn.Zxcvbn;
 
 /**
@@ -13,7 +12,6 @@ import com.nulabinc.zxcvbn.Zxcvbn;
 public final class CommonPasswords {
     private static final int MIN_SCORE = 3;  // an attacker needs more than 100 million guesses
     private static final int CHECKED_LENGTH = 32;  // the time grows faster than the square of the length
-    private static final Bulkhead CHECKS = new Bulkhead(1, "too many passwords are being checked");
 
     private static SoftReference<Zxcvbn> lists = new SoftReference<>(null);  // 12 MB, which a node rarely needs
 
@@ -25,16 +23,16 @@ public final class CommonPasswords {
      *
      * @param known words that an attacker knows, such as the name of the account
      */
-    public static boolean includes(String password, List<String> known) {
+    public static synchronized boolean includes(String password, List<String> known) {
         // zxcvbn tries each combination of the symbols that can stand for one letter, which takes much longer
         String checked = password.substring(0, Math.min(password.length(), CHECKED_LENGTH))
                 .replaceAll("[{\\[<]", "(").replace('|', '!');
         // A longer word cannot match, and zxcvbn could take a minute to convert it to lower case.
         List<String> words = known.stream().filter(word -> word.length() <= CHECKED_LENGTH).toList();
-        return CHECKS.run(() -> zxcvbn().measure(checked, words).getScore() < MIN_SCORE);
+        return zxcvbn().measure(checked, words).getScore() < MIN_SCORE;
     }
 
-    private static synchronized Zxcvbn zxcvbn() {
+    private static Zxcvbn zxcvbn() {
         Zxcvbn loaded = lists.get();
         if (loaded == null) {
             loaded = new Zxcvbn();

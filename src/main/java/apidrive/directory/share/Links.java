@@ -12,7 +12,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.batch.Client;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
@@ -121,9 +120,9 @@ public final class Links {
         }
     }
 
-    /** Throws {@link apidrive.common.sql.SqlFailure} if the link stays locked, also when a request cleans up. */
+    /** Throws {@link apidrive.common.sql.SqlFailure} if the link stays locked. */
     private int updateSoon(String sql, Object... values) {
-        return Client.callWith(Client.Wait.LIMITED, () -> database.update(sql + WITH_SHORT_WAIT, values));
+        return database.update(sql + WITH_SHORT_WAIT, values);
     }
 
     /** Removes line breaks and invisible characters, such as those that reverse the text around the name. */

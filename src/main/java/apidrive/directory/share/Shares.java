@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
-import static apidrive.common.sql.Database.Workload.SLOWED_BY_OTHERS;
 
 import java.sql.Array;
 import java.sql.Connection;
@@ -186,7 +185,7 @@ public final class Shares {
 
     /** Returns a page like {@link #received}, but only from {@code space} if there is one of that name. */
     public Page<Share> receivedIn(Optional<String> space, Caller caller, UUID after, PageLimit limit) {
-        return database.forWorkload(SLOWED_BY_OTHERS).inTransactionByIndex(connection -> {
+        return database.inTransactionByIndex(connection -> {
             Array subjects = connection.createArrayOf("text", caller.accountAndGroups(connection).toArray());
             return Share.page(connection, RECEIVED, limit, after, subjects, space.orElse(null));
         });

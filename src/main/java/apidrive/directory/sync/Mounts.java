@@ -1,7 +1,6 @@
 package apidrive.directory.sync;
 
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
-import static apidrive.common.sql.Database.Workload.SLOWED_BY_OTHERS;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,7 +47,7 @@ final class Mounts {
     /** Throws UNAUTHENTICATED if the caller's access has just ended: an empty tree would delete its files. */
     Mounts(Database database, Caller caller) {
         this.database = database;
-        database.forWorkload(SLOWED_BY_OTHERS).autocommit(connection -> {
+        database.autocommit(connection -> {
             all.clear();
             Sql.each(connection, FIND, this::add, caller.account().orElseThrow(), caller.credential().orElse(null),
                     caller.session().orElse(null), MAX_SHARES);

@@ -39,7 +39,7 @@ public final class Texts {
             throw new UnreadableFile(known.get());
         }
         try {
-            return ExtractedText.decode(parsers.run(TextTask.class, format.name(), source));
+            return ExtractedText.decode(parsers.runForJob(TextTask.class, format.name(), source));
         } catch (UnreadableFile e) {
             failures.putTextFailure(version, format, e);
             throw e;

@@ -6,7 +6,8 @@ import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.Admission;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.FileVersion;
 import apidrive.directory.thumbnail.ThumbnailStore;
@@ -25,8 +26,6 @@ public final class Thumbnails {
     private final Parsers parsers;
     private final ThumbnailStore store;
     private final boolean mayRunConverters;
-    /** Requests wait here rather than for a process, so that they find what earlier ones have stored meanwhile. */
-    private final Bulkhead queue = new Bulkhead(Parsers.PROCESSES_FOR_REQUESTS, "too many thumbnails are waiting");
 
     /** A {@link Converter} runs only in a confined process, unless {@code allowsUnconfinedConverters}. */
     public Thumbnails(Parsers parsers, ThumbnailStore store, boolean allowsUnconfinedConverters) {
@@ -52,24 +51,20 @@ public final class Thumbnails {
      *
      * @param size the maximum width and height in pixels
      */
-    public Thumbnail of(OpenFile file, long size) {
+    public Thumbnail of(OpenFile file, long size, Admission request) {
         if (!SIZES.contains(size)) {
             throw MALFORMED.because("the size of a thumbnail is one of " + SIZES);
         }
         FileSource source = file.object().source();
         try {
             Optional<byte[]> stored = store.find(file.version(), (int) size);
-            return stored.isPresent() ? Thumbnail.of(stored.get()) : makeOnce(file.version(), source, (int) size);
+            if (stored.isEmpty()) {
+                request.moveTo(RequestClass.HEAVY);
+                stored = store.find(file.version(), (int) size);  // another request may have made it meanwhile
+            }
+            return stored.isPresent() ? Thumbnail.of(stored.get()) : make(file.version(), source, (int) size);
         } catch (UnreadableFile e) {
             throw UNSUPPORTED_MEDIA_TYPE.because(e.getMessage());
-        }
-    }
-
-    private Thumbnail makeOnce(FileVersion version, FileSource source, int side) throws UnreadableFile {
-        Bulkhead.Permit permit = queue.acquire();
-        try (permit) {
-            Optional<byte[]> stored = store.find(version, side);
-            return stored.isPresent() ? Thumbnail.of(stored.get()) : make(version, source, side);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.gate.Admission;
 import apidrive.common.owner.Owner;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
@@ -38,7 +39,8 @@ import apidrive.object.write.UploadPreconditions;
 import com.google.common.base.Suppliers;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
-public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit) {
+public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit,
+        Admission admission) {
     /** Pinning this many bytes counts as one chunk: it adds rows, which outlive the file by the restore window. */
     private static final long PINNED_PER_CHUNK = 1 << 20;
 
@@ -56,7 +58,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
 
     /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
     <T> T write(Destination<T> destination, Upload upload, boolean mayBeInline) throws IOException {
-        try (AccessCheckJob.Watch watch = services.accessChecks().watch(destination.access())) {
+        admission.beginTransfer(upload.length());
+        try (AccessCheckJob.Watch watch = services.accessChecks().watch(admission, destination.access())) {
             // A caller that may only add files would fail the check once its own file exists.
             return receive(destination.beforeCommit(watch::close), upload, mayBeInline);
         }
@@ -73,12 +76,12 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         if (FilePath.isPublic(destination.space())) {
             try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
                 return services.writer().write(reserved.count(bytes), upload.condition(), upload.label(), writeConcern,
-                        limit.admit(), committer(destination, upload, Optional::empty));
+                        this::admitChunk, committer(destination, upload, Optional::empty));
             }
         }
         ObjectHasher hasher = ObjectHasher.ofPrivate(body.hasher());
         if (mayBeInline) {
-            byte[] first = services.writer().readFirst(bytes, InlineBytes.MAX_BYTES + 1);
+            byte[] first = bytes.readNBytes(InlineBytes.MAX_BYTES + 1);
             boolean isWhole = first.length <= InlineBytes.MAX_BYTES;
             if (isWhole && services.inline().tryAdd(first.length)) {
                 return writeInline(destination, upload, first, hasher);
@@ -90,7 +93,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         try (Reservation reserved = reserveIn(destination.space(), room)) {
             return services.writer().writeEncrypted(reserved.count(bytes), hasher, encoding,
-                    upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
+                    upload.condition(), upload.label(), writeConcern(settings), this::admitChunk,
                     committer(destination, upload, () -> Optional.of(new PrivateContent(encoding, hasher.md5()))));
         }
     }
@@ -119,6 +122,11 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
                     destination.room().getAsLong();
                     return services.directory().settings(destination.space());
                 });
+    }
+
+    private void admitChunk() {
+        admission.requireNotCancelled();  // a copy reads nothing from its client, and would not notice
+        limit.admit().run();
     }
 
     /** Unlike a SequenceInputStream, the result does not close {@code rest}, which may be one part of a form. */
@@ -151,6 +159,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             throws IOException {
         OpenObject stored = key.isPresent() ? services.reader().openTree(root) : services.reader().open(root);
         long size = stored.object().size();
+        admission.beginTransfer(size);
         long room = destination.room().getAsLong();
         requireRoom(room, size);
         admitPin(destination.space());

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import apidrive.common.sql.Database;
+import apidrive.http.RequestScope;
 import apidrive.object.owner.AccessCheckJob;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -54,7 +55,7 @@ public final class AccessCheckFilter extends HttpFilter {
             throws IOException, ServletException {
         Sender sender = new Sender();
         request.setAttribute(SENDER, sender);
-        AccessCheckJob.Watch watch = job.watch(() -> check(sender));
+        AccessCheckJob.Watch watch = job.watch(RequestScope.admission(request), () -> check(sender));
         try (watch) {
             chain.doFilter(request, response);
         }

@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Base64;
 import java.util.Collections;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -114,13 +113,12 @@ public final class AuthHeaders {
     }
 
     /**
-     * Returns a text that is the same for all requests with one credential, in any protocol; empty text if there is
+     * Returns a text that is the same for all requests with one credential, in any protocol; empty if there is
      * none. In S3's header, a comma or a colon separates the access key from the signature.
      */
-    public static String unverifiedCredential(HttpServletRequest request) {
-        String authorization = request.getHeader("Authorization");
-        return authorization == null ? Objects.requireNonNullElse(request.getHeader("Cookie"), "")
-                : BEFORE_SIGNATURE.split(authorization, 2)[0];
+    public static Optional<String> unverifiedCredential(HttpServletRequest request) {
+        return Optional.ofNullable(request.getHeader("Authorization")).map(text -> BEFORE_SIGNATURE.split(text, 2)[0])
+                .or(() -> Optional.ofNullable(request.getHeader("Cookie")));
     }
 
     /** Returns the token, or else the cookie of the session. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.common.batch.Client;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -26,6 +25,7 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.right.Subjects;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import jakarta.servlet.http.HttpServletRequest;
@@ -243,7 +243,7 @@ public final class Authenticator {
     /** Returns an already authenticated client as a {@link Caller} for rights checks. */
     public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
         String client = client(request);
-        identity.ifPresent(known -> AccessCheckFilter.watch(request, actor(known, request)::requireAccess));
+        identity.ifPresent(known -> bind(request, known));
         String address = Subjects.address(client);
         boolean isAdmitted = identity.isPresent() || publicAccess().includes(needed(request));
         List<String> subjects = new ArrayList<>();
@@ -292,10 +292,10 @@ public final class Authenticator {
                 .orElseGet(() -> Owner.ofAddress(client(request), ClientAddressResolver.isLocal(request)));
     }
 
-    /** Makes the request end with the access of an identity, and count as its transfer. */
+    /** Makes the request end with the access of an identity, and take its turns in the gate. */
     private void bind(HttpServletRequest request, Identity identity) {
         AccessCheckFilter.watch(request, actor(identity, request)::requireAccess);
-        Client.setPrincipal(ownerOf(identity));
+        RequestScope.admission(request).identify(identity.name());
     }
 
     private static Owner ownerOf(Identity identity) {
@@ -306,6 +306,7 @@ public final class Authenticator {
         if (request.getAttribute(ADMITS_LIMITED) == null) {
             identity.limit().requireNone();
         }
+        RequestScope.admission(request).identify(identity.name());
         return identity;
     }
 

@@ -1,11 +1,16 @@
 package apidrive.http.connection;
 
+import static apidrive.common.problem.Problem.BUSY;
+
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.http.Answer;
 import apidrive.http.FailureLog;
 import apidrive.http.ProblemAnswers;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,14 +27,17 @@ final class AnswerEnd {
     private final HttpServletResponse containerResponse;
     private final RequestBody in;
     private final ResponseBody out;
+    private final BiFunction<RuntimeException, HttpServletRequest, Answer> refusals;
     private boolean isTruncated;
 
-    AnswerEnd(BlockingRequest request, BlockingResponse response, RequestBody in, ResponseBody out) {
+    AnswerEnd(BlockingRequest request, BlockingResponse response, RequestBody in, ResponseBody out,
+            BiFunction<RuntimeException, HttpServletRequest, Answer> refusals) {
         this.request = request;
         this.response = response;
         this.containerResponse = (HttpServletResponse) response.getResponse();
         this.in = in;
         this.out = out;
+        this.refusals = refusals;
     }
 
     /** Whether the route failed after its answer had begun, so that only closing the connection can show it. */
@@ -86,7 +94,9 @@ final class AnswerEnd {
     private void completeHeader(Optional<ProblemException> cancellation, boolean hasRouteRun) throws IOException {
         if (cancellation.isPresent() && (!hasRouteRun || response.getStatus() >= HttpServletResponse.SC_BAD_REQUEST)) {
             response.reset();  // the route only knows that the body is truncated
-            ProblemAnswers.refusal(cancellation.get(), request).with("Connection", "close").write(response);
+            Answer refusal = BUSY.matches(cancellation.get()) ? refusals.apply(cancellation.get(), request)
+                    : ProblemAnswers.refusal(cancellation.get(), request);
+            refusal.with("Connection", "close").write(response);
         }
         boolean hasBody = !request.getMethod().equals("HEAD")
                 && response.getStatus() != HttpServletResponse.SC_NO_CONTENT

@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 import apidrive.common.net.HeaderMemory;
 import jakarta.servlet.ServletContext;
@@ -27,8 +26,6 @@ import org.slf4j.LoggerFactory;
 
 /** The operations that the Servlet API lacks, for Jetty and Tomcat. */
 final class Container {
-    static final String END_PARSING = "apidrive.end-parsing";
-
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
     private static final int JETTY_ABORT = -1;
     private static final int MAX_MEASURED_FIELDS = 64;
@@ -93,11 +90,6 @@ final class Container {
         }
         List<String> names = Collections.list(request.getHeaderNames());
         return names.size() > MAX_MEASURED_FIELDS ? Optional.empty() : Optional.of(names);
-    }
-
-    /** Returns the call that frees the request's turn at the parser. Only {@code serve} has such turns. */
-    static BooleanSupplier endOfParsing(HttpServletRequest request) {
-        return request.getAttribute(END_PARSING) instanceof BooleanSupplier end ? end : () -> true;
     }
 
     /** Sends 100 Continue if it is due. Tomcat's {@code continueResponseTiming="onRead"} needs a blocking read. */

@@ -5,19 +5,19 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 
-import apidrive.common.batch.Client;
-import apidrive.common.batch.QueueState;
+import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.gate.GateLimits;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.Shutdown;
-import apidrive.http.auth.AuthHeaders;
 import apidrive.http.connection.ExchangeProgress.State;
-import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Route;
 import jakarta.servlet.AsyncContext;
@@ -34,26 +34,31 @@ import org.slf4j.LoggerFactory;
  * One request and its answer. The container, the route's thread and the timer report their events to {@link #update},
  * which moves the exchange through its states. Thread-safe.
  */
-final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
+final class Exchange implements BodyOwner, AsyncListener {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     private static final Duration ROUTE_END_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Runnable NOTHING = () -> { };
 
-    /** The parts that all exchanges share. {@code discarder} is the one thread that reads unwanted bodies. */
-    record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Executor discarder,
-            Set<Exchange> open, BufferGrowth growth) {
+    /**
+     * The parts that all exchanges share.
+     *
+     * @param threads          starts each task at once
+     * @param containerThreads limits the routes that run on the container's threads
+     * @param discarder        the one thread that reads unwanted bodies
+     */
+    record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Gate gate,
+            BiFunction<RuntimeException, HttpServletRequest, Answer> refusals,
+            Executor threads, Semaphore containerThreads, Executor discarder, Set<Exchange> open,
+            BufferGrowth growth) {
     }
 
     private final Shared shared;
     private final Route row;
-    private final String address;
-    private final String credential;
-    private final boolean onlyReads;
-    private final boolean isFromProxy;
+    private final RequestClass classOfRoute;
+    private final Place place;
     private final FilterChain route;
-    private final BooleanSupplier endParsing;
     private final Shutdown shutdown;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -64,25 +69,20 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final BlockingResponse response;
     private final AnswerEnd end;
     private final ExchangeMemory memory;
-    private final Turn turn = new Turn();
-    private final QueueState queueState = new QueueState();
     private final ExchangeProgress progress = new ExchangeProgress();
     private Thread routeThread;
     private boolean mayBlock;
     private boolean isDiscardQueued;
     private ProblemException cancellation;
-    private volatile boolean isShed;
 
     Exchange(Shared shared, Route row, HttpServletRequest request, HttpServletResponse response, FilterChain route)
             throws IOException {
         this.shared = shared;
         this.row = row;
-        this.address = ClientAddressResolver.site(shared.addresses(), request);
-        this.credential = AuthHeaders.unverifiedCredential(request);
-        this.onlyReads = AuthHeaders.SAFE.contains(request.getMethod());
-        this.isFromProxy = shared.addresses().isProxy(request.getRemoteAddr());
+        this.classOfRoute = row.classOf(request.getMethod());
+        this.place = new Place(shared.gate(), Sender.of(request, row, shared.addresses()), this,
+                shared.limits().maxWait());
         this.route = route;
-        this.endParsing = Container.endOfParsing(request);
         this.shutdown = new Shutdown(request.getServletContext());
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -90,12 +90,13 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.out = new ResponseBody(this, response.getOutputStream(), pace);
         this.request = new BlockingRequest(request, in);
         this.response = new BlockingResponse(this, response, out);
-        this.end = new AnswerEnd(this.request, this.response, in, out);
+        this.end = new AnswerEnd(this.request, this.response, in, out, shared.refusals());
         this.memory = new ExchangeMemory(Container.heapBytes(request, response), in, out, shared.growth());
     }
 
     /** Registers with the container, which reports the first event after the filter has returned. */
     void start() throws IOException {
+        RequestScope.setAdmission(request, place);
         async.setTimeout(0);
         if (request.getProtocol().startsWith("HTTP/1")) {
             Container.setSocketTimeout(containerResponse, shared.limits().maxPause().plus(SOCKET_TIMEOUT_MARGIN));
@@ -127,7 +128,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public synchronized void awaitEvent() throws InterruptedIOException {
         memory.reportGrowth();
-        endTurn();
         try {
             wait();
         } catch (InterruptedException e) {
@@ -135,25 +135,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             out.fail(e);
             throw new InterruptedIOException("the node is stopping");
         }
-    }
-
-    @Override
-    public void shareProcessors() {
-        if (turn.needsNext(this) && mayAwaitTurn()) {
-            turn.awaitNext(this);
-        }
-    }
-
-    /** Skips transfers: they wait for their bodies too often, and their permits limit them. */
-    @Override
-    public void resumeTurn() {
-        if (!queueState().isTransfer() && mayAwaitTurn()) {
-            turn.resume(this);
-        }
-    }
-
-    private boolean mayAwaitTurn() {
-        return Client.current().isPresent() && !Thread.holdsLock(this) && mayBlock();
     }
 
     @Override
@@ -166,119 +147,32 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         return progress.is(State.DONE);
     }
 
-    @Override
-    public synchronized void notePermit() {
-        memory.notePermit();
+    Place place() {
+        return place;
     }
 
-    /** See {@link ExchangeMemory#idleBytes}. */
-    synchronized long idleBytes() {
-        return memory.idleBytes(isRunning());
+    /** The heap that the exchange takes while it has no place, in bytes; zero while it has one. */
+    synchronized long waitingBytes() {
+        return place.isHeld() ? 0 : memory.bytes() + (progress.is(State.RUNNING) ? GateLimits.WAITING_ROUTE_BYTES : 0);
     }
 
-    @Override
-    public CompletableFuture<Void> routeSkipped() {
-        return progress.routeSkipped();
-    }
-
-    synchronized boolean isRunning() {
-        return progress.is(State.RUNNING);
-    }
-
-    synchronized boolean isQueuedBehindProxy() {
-        return isFromProxy && progress.is(State.QUEUED);
-    }
-
-    boolean isSheddable() {
-        return row.threads() == Route.Threads.CLIENT && !isShed;
-    }
-
-    /** Cancels the request to free its memory. */
-    void shed(ProblemException reason) {
-        cancel(reason);
-        isShed = true;
-    }
-
-    @Override
-    public boolean mustStop() {
-        return isShed && onlyReads;
+    /** See {@link Pace#lag}. */
+    Duration lag() {
+        return pace.lag();
     }
 
     void checkTimeouts() {
-        if (mayBlock() || row.threads() == Route.Threads.CHUNK) {  // only turns limit the others' container threads
-            turn.endIfStalled();
-        }
         overdue().ifPresent(this::cancel);
     }
 
     @Override
-    public void runRoute(boolean isWorker) {
-        synchronized (this) {
-            if (!progress.is(State.QUEUED)) {
-                return;
-            }
-            progress.enter(State.RUNNING);
-            routeThread = Thread.currentThread();
-            mayBlock = isWorker;
-        }
-        try {
-            route.doFilter(request, response);
-            response.closeWriter();
-        } catch (IOException | ServletException | RuntimeException | Error e) {
-            synchronized (this) {
-                end.fail(e);
-            }
-        } finally {
-            update(this::endAnswer);
-        }
-        if (isWorker && !isDone()) {
-            shared.growth().awaitCheck();  // before the client's next route adds its answer
-        }
-    }
-
-    @Override
-    public String address() {
-        return address;
-    }
-
-    @Override
-    public String credential() {
-        return credential;
-    }
-
-    @Override
-    public void endTurn() {
-        turn.end();
-    }
-
-    @Override
-    public Turn turn() {
-        return turn;
-    }
-
-    @Override
-    public Duration maxWait() {
-        return shared.limits().maxWait();
-    }
-
-    @Override
-    public QueueState queueState() {
-        return queueState;
-    }
-
-    @Override
-    public Duration lag() {
-        return pace.lag();
-    }
-
-    @Override
-    public synchronized boolean isCancelled() {
-        return cancellation != null;
+    public synchronized Optional<ProblemException> cancellation() {
+        return Optional.ofNullable(cancellation);
     }
 
     @Override
     public synchronized boolean isGone() {
-        return isCancelled() || out.hasFailed();
+        return cancellation != null || out.hasFailed();
     }
 
     @Override
@@ -340,9 +234,70 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             return NOTHING;
         }
         progress.enter(State.QUEUED);
-        boolean isBodyPending = in.isPending();
-        long bodyBytes = in.bufferedBytes();
-        return () -> shared.workers().run(this, row.threads(), bodyBytes, isBodyPending, endParsing.getAsBoolean());
+        RequestClass type = classOfRoute == RequestClass.LIGHT && in.isLarge() ? RequestClass.TRANSFER : classOfRoute;
+        boolean mayUseThisThread = row.has(Route.Flag.IN_MEMORY) && !in.isPending();
+        return () -> enterGate(type, mayUseThisThread);
+    }
+
+    /** Runs the route now or later. A request that finds no place waits without a thread. */
+    private void enterGate(RequestClass type, boolean mayUseThisThread) {
+        FairQueue.Ticket ticket = place.enter(type);
+        if (mayUseThisThread && place.isHeld() && shared.containerThreads().tryAcquire()) {
+            try {
+                runInPlace(false);
+            } finally {
+                shared.containerThreads().release();
+            }
+            return;
+        }
+        progress.routeSkipped().thenRunAsync(place::leave, shared.threads());
+        ticket.admitted().thenAcceptAsync(isAdmitted -> {
+            if (isAdmitted) {
+                runInPlace(true);
+            } else {
+                cancel(Gate.busy());
+            }
+        }, shared.threads()).exceptionally(this::refuseWithoutThread);
+    }
+
+    private Void refuseWithoutThread(Throwable failure) {
+        LOG.warn("a request could not run cause={}", failure.getMessage());
+        place.leave();
+        cancel(Gate.busy());
+        return null;
+    }
+
+    private void runInPlace(boolean isOwnThread) {
+        try {
+            runRoute(isOwnThread);
+        } finally {
+            place.leave();
+        }
+    }
+
+    /** Runs the route on this thread, unless the request was cancelled while it waited. */
+    private void runRoute(boolean isOwnThread) {
+        synchronized (this) {
+            if (!progress.is(State.QUEUED)) {
+                return;
+            }
+            progress.enter(State.RUNNING);
+            routeThread = Thread.currentThread();
+            mayBlock = isOwnThread;
+        }
+        try {
+            route.doFilter(request, response);
+            response.closeWriter();
+        } catch (IOException | ServletException | RuntimeException | Error e) {
+            synchronized (this) {
+                end.fail(e);
+            }
+        } finally {
+            update(this::endAnswer);
+        }
+        if (isOwnThread && !isDone()) {
+            shared.growth().awaitCheck();  // before the client's next route adds its answer
+        }
     }
 
     private Runnable advanceSending() {
@@ -382,7 +337,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     private synchronized Optional<ProblemException> overdue() {
-        return progress.overdue(shared.limits(), pace.pause());
+        if (progress.is(State.QUEUED)) {
+            return place.hasWaitedTooLong() ? Optional.of(Gate.busy()) : Optional.empty();
+        }
+        return progress.overdue(shared.limits().maxPause(), pace.pause());
     }
 
     private void endAnswer() {

@@ -6,14 +6,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 
 /** The state of an {@link Exchange}, and how long it may stay there. Guarded by the lock of that exchange. */
 final class ExchangeProgress {
     private static final Duration LINGER_TIME = Duration.ofSeconds(30);  // nginx's lingering_time
     private static final Duration LINGER_PAUSE = Duration.ofSeconds(5);  // nginx's lingering_timeout
-    private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
 
     /** In this order, but a state can be skipped. While LINGERING, the rest of an unwanted body is discarded. */
     enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
@@ -44,13 +42,9 @@ final class ExchangeProgress {
     }
 
     /** Returns the reason to cancel the exchange, if there is one. Its client has been silent for {@code pause}. */
-    Optional<ProblemException> overdue(NodeConfig.Transfers limits, Duration pause) {
-        if (state == State.QUEUED) {
-            boolean isOverdue = isInStateLongerThan(limits.maxWait()) && isInStateLongerThan(THREAD_START_TIME);
-            return isOverdue ? Optional.of(Workers.busy()) : Optional.empty();
-        }
+    Optional<ProblemException> overdue(Duration allowedPause, Duration pause) {
         boolean isLingering = state == State.LINGERING;
-        Duration maxPause = isLingering ? LINGER_PAUSE : limits.maxPause();
+        Duration maxPause = isLingering ? LINGER_PAUSE : allowedPause;
         if (pause.compareTo(maxPause) > 0 || isLingering && isInStateLongerThan(LINGER_TIME)) {
             return Optional.of(REQUEST_TIMEOUT.because("the client paused for over " + maxPause.toSeconds() + " s"));
         }

@@ -36,7 +36,7 @@ final class Pace {
         return isWaiting ? Duration.ofNanos(System.nanoTime() - waitingSince) : Duration.ZERO;
     }
 
-    /** See {@link apidrive.common.batch.Client#lag}. */
+    /** How far the client is behind the minimum data rate; zero exactly if the node is not waiting for it now. */
     synchronized Duration lag() {
         if (!isWaiting) {
             return Duration.ZERO;

@@ -24,7 +24,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     private static final int START_BYTES = 16 * 1024;  // of a larger body, received before its route runs
     private static final int MIN_BUFFER_BYTES = 1024;
     private static final int DISCARD_BYTES = 16 * 1024;
-    /** In a row, outside a route, where no share limits a client. Each HTTP chunk of one byte costs a read. */
+    /** In a row, outside a route, where no gate limits a client. Each HTTP chunk of one byte costs a read. */
     private static final int MAX_READS = 64;
 
     private final BodyOwner exchange;
@@ -118,6 +118,11 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         return !isReceived && !isBroken;
     }
 
+    /** Whether the rest of the body may take long to arrive. */
+    boolean isLarge() {
+        return isPending() && (declared < 0 || declared > SMALL_BYTES);
+    }
+
     boolean isBroken() {
         return isBroken;
     }
@@ -140,7 +145,6 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, into.length);
-        exchange.shareProcessors();
         listen();
         synchronized (exchange) {
             if (position < limit || length == 0) {
@@ -154,7 +158,6 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         while (count == 0 && awaitBytes()) {
             count = receive(into, offset, length);
         }
-        exchange.resumeTurn();
         return count > 0 ? count : -1;
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 
+import apidrive.common.gate.Admission;
 import apidrive.common.sql.PageLimit;
 import apidrive.http.BufferOutput;
 import jakarta.servlet.ServletOutputStream;
@@ -16,7 +17,7 @@ import jakarta.servlet.WriteListener;
  * package-private methods hold it.
  */
 final class ResponseBody extends ServletOutputStream implements WriteListener, BufferOutput.Queue {
-    private static final int MAX_QUEUED_BYTES = 256 * 1024;  // a smaller answer never makes its route wait
+    private static final int MAX_QUEUED_BYTES = Admission.LIGHT_BYTES;  // a smaller answer never makes its route wait
     /** A write up to this size waits only before it is queued, so a route does not keep a page for a slow client. */
     private static final int MAX_WRITE_BYTES = 2 * PageLimit.ANSWER_BYTES;
     private static final int COMMIT_BYTES = 32 * 1024;  // a larger answer begins before its route has ended
@@ -102,11 +103,6 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
         return isCommitted;
     }
 
-    /** Whether the route's next write waits for the client. */
-    boolean isFull() {
-        return failure == null && isCommitted && queuedBytes > MAX_QUEUED_BYTES && exchange.mayBlock();
-    }
-
     long bufferedBytes() {
         return queuedBytes + sendingBytes;
     }
@@ -130,7 +126,6 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        exchange.shareProcessors();
         synchronized (exchange) {
             for (int done = 0; done < length; done += MAX_PART_BYTES) {
                 if (done % MAX_WRITE_BYTES == 0) {
@@ -195,7 +190,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     }
 
     private void awaitRoom() throws IOException {
-        while (isFull()) {
+        while (failure == null && isCommitted && queuedBytes > MAX_QUEUED_BYTES && exchange.mayBlock()) {
             exchange.awaitEvent();
         }
     }

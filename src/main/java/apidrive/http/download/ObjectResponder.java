@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.FileVersion;
@@ -19,13 +18,6 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Answers downloads of files and objects, with entity tags, conditions and ranges (RFC 9110 §13, §14). */
 public final class ObjectResponder {
-    private final Bulkhead downloadLimit;
-
-    /** {@code downloadLimit} limits concurrent downloads. */
-    public ObjectResponder(Bulkhead downloadLimit) {
-        this.downloadLimit = downloadLimit;
-    }
-
     /**
      * Returns the answer to a GET or HEAD. Throws PRECONDITION_FAILED, RANGE_NOT_SATISFIABLE, BUSY, and what reading a
      * chunk throws.
@@ -59,11 +51,6 @@ public final class ObjectResponder {
                 ifRange == null || ifRange.strip().equals(tag), request);
     }
 
-    /** Counts the request as a download until it ends; for a long answer that the caller writes. Throws BUSY. */
-    public void countDownload() {
-        RequestScope.hold(downloadLimit);
-    }
-
     /** Returns the conditions of a request that changes a file. They refer to its ETag and Last-Modified. */
     public static Precondition precondition(HttpServletRequest request) {
         return current -> Conditions.require(request, current.map(version -> tag(version.object())),
@@ -90,7 +77,7 @@ public final class ObjectResponder {
         List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
         // Clients would try to decode a multipart body that has a Content-Encoding.
         boolean isWhole = spans.isEmpty() || spans.size() > 1 && encoding.isPresent();
-        countDownload();
+        RequestScope.admission(request).beginTransfer(isWhole || spans.size() > 1 ? size : spans.get(0).length());
         RangeBody body = new RangeBody(object, isWhole ? List.of(new ByteRanges.Span(0, size - 1)) : spans, request);
         if (!isWhole) {
             boolean isOne = spans.size() == 1;

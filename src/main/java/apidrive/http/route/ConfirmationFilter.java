@@ -54,7 +54,6 @@ public final class ConfirmationFilter extends HttpFilter {
 
     /** The routes of chunks read the directory only to check credentials. */
     private static boolean mayChangeDirectory(Route route) {
-        boolean isForClients = route.threads() == Route.Threads.CLIENT || route.threads() == Route.Threads.ADMIN;
-        return isForClients && !route.path().startsWith(CHUNK_BATCHES);
+        return !route.has(Route.Flag.IN_MEMORY) && !route.path().startsWith(CHUNK_BATCHES);
     }
 }

@@ -48,7 +48,7 @@ public final class HostFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (!isOnLoopback || isKnown(request.getServerName()) || !isLoopback(request.getLocalAddr())
-                || isFromProxy(request) || protocols.route(request).threads() == Route.Threads.PEER) {
+                || isFromProxy(request) || protocols.route(request).has(Route.Flag.PEER)) {
             chain.doFilter(request, response);
         } else {
             ProblemAnswers.refusal(FORBIDDEN.because("this server does not know the host name in the request. Use "

@@ -86,10 +86,10 @@ public final class ProtocolFilter extends HttpFilter {
     }
 
     /**
-     * Returns the row that chooses the threads of a request. Unlike {@link #route}, it is {@link RouteTable#UNKNOWN}
+     * Returns the row that chooses the class of a request. Unlike {@link #route}, it is {@link RouteTable#UNKNOWN}
      * if a protocol gets the request, or if its decoded and its literal path have different rows.
      */
-    public Route routeForThreads(HttpServletRequest request) {
+    public Route routeForGate(HttpServletRequest request) {
         Route route = RouteTable.ofBothPaths(request);
         return route == RouteTable.UNKNOWN || match(request).isEmpty() ? route : RouteTable.UNKNOWN;
     }

@@ -2,8 +2,11 @@ package apidrive.http.route;
 
 import java.util.Set;
 
+import apidrive.common.gate.RequestClass;
+
 /** A row of {@link RouteTable}. {@code path} is one path, or ends in {@code /*} and includes all paths below it. */
-public record Route(String path, Server server, Callers callers, Threads threads, Origins origins, Set<Flag> flags) {
+public record Route(String path, Server server, Callers callers, RequestClass requestClass, Origins origins,
+        Set<Flag> flags) {
     /** The code that answers. {@code NONE} answers 404. */
     public enum Server { HANDLER, JAX_RS, PAGE, PROTOCOL, NONE }
 
@@ -12,19 +15,6 @@ public record Route(String path, Server server, Callers callers, Threads threads
      * {@code PUBLIC}, which must sign in for all that the node's public access setting does not allow.
      */
     public enum Callers { ALL, OWN, ADMIN, PUBLIC }
-
-    /**
-     * The group of threads. {@code HEALTH}, {@code PEER} and {@code CHUNK} may run on the container's thread, so their
-     * routes must build their answers in memory.
-     */
-    public enum Threads {
-        HEALTH, PEER, CHUNK, ADMIN, CLIENT;
-
-        /** False for the requests of monitors and of other nodes. */
-        public boolean servesClients() {
-            return this != HEALTH && this != PEER;
-        }
-    }
 
     /**
      * What pages of other origins may do: nothing; read, and write if the settings list them; both; or what the
@@ -46,6 +36,10 @@ public record Route(String path, Server server, Callers callers, Threads threads
         POST_SIGNS_IN,
         /** Runs before its body arrives, to keep requests in order: a newer one ends the older one. */
         NO_PREFETCH,
+        /** Builds its answer in memory and never changes its place, so it may run on the container's thread. */
+        IN_MEMORY,
+        /** Serves the calls of other nodes. */
+        PEER,
         /** Admits limited credentials. Protocols, and routes that share a row with others, declare it themselves. */
         LIMITS,
         /** Admits backup tokens as well as administrators. */
@@ -56,6 +50,12 @@ public record Route(String path, Server server, Callers callers, Threads threads
 
     public boolean has(Flag flag) {
         return flags.contains(flag);
+    }
+
+    /** Returns the class in which a request begins. Only a POST or PUT can have a password in its body. */
+    public RequestClass classOf(String method) {
+        boolean hasBody = method.equals("POST") || method.equals("PUT");
+        return requestClass == RequestClass.PASSWORD && !hasBody ? RequestClass.LIGHT : requestClass;
     }
 
     public boolean needsAdministrator(String method) {

@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.config.ProtocolName;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.text.UpperCase;
 import apidrive.http.RequestPath;
 import apidrive.http.route.Route.Callers;
 import apidrive.http.route.Route.Flag;
 import apidrive.http.route.Route.Origins;
 import apidrive.http.route.Route.Server;
-import apidrive.http.route.Route.Threads;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -22,75 +22,81 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 public final class RouteTable {
     private static final List<Route> ROWS = parse("""
-        path                                        server    callers  threads  origins  flags
-        /api/drive/{store,chunk/*}                  handler   public   chunk    read     any-case
-        /api/drive/retrieve                         handler   public   chunk    read     any-case post-reads
-        /api/peer/*                                 handler   own      peer     none
-        /api/drive/files/*                          handler   own      client   read     directory limits
-        /api/drive/changes/*                        handler   own      client   read     no-store directory limits
-        /s/*                                        handler   own      client   read     directory
-        /api/drive/batch/{retrieve,renew}           jax-rs    public   client   read     any-case post-reads
-        /api/drive/batch/store                      jax-rs    public   client   read     any-case
-        /api/drive/object/*                         jax-rs    public   client   read     any-case
-        /api/drive/upload                           jax-rs    public   client   read     any-case directory limits
-        /api/drive/upload/*                         jax-rs    public   client   read     any-case no-prefetch \
+        path                                        server    callers  class     origins flags
+        /api/drive/{store,chunk/*}                  handler   public   transfer  read    any-case in-memory
+        /api/drive/retrieve                         handler   public   transfer  read    any-case post-reads in-memory
+        /api/peer/*                                 handler   own      admin     none    in-memory peer
+        /api/drive/files/*                          handler   own      light     read    directory limits
+        /api/drive/changes/*                        handler   own      light     read    no-store directory limits
+        /s/*                                        handler   own      light     read    directory
+        /api/drive/batch/{retrieve,renew}           jax-rs    public   transfer  read    any-case post-reads
+        /api/drive/batch/store                      jax-rs    public   transfer  read    any-case
+        /api/drive/object/*                         jax-rs    public   light     read    any-case
+        /api/drive/upload                           jax-rs    public   light     read    any-case directory limits
+        /api/drive/upload/*                         jax-rs    public   light     read    any-case no-prefetch \
                                                                                          directory limits
-        /api/drive/{slots,load,network,servers}     jax-rs    public   client   read     any-case limits
-        /api/drive/openapi.json                     jax-rs    all      client   read     any-case
-        /api/drive/{session,jwt,registration}       jax-rs    own      client   read     any-case no-store directory
-        /api/drive/{account/*,password-link/*}      jax-rs    own      client   read     any-case no-store directory
-        /api/drive/{shares/*,people,search,recent}  jax-rs    own      client   read     any-case no-store directory
-        /api/drive/{storage/*,encryption/*}         jax-rs    own      client   read     any-case no-store directory
-        /api/drive/{webhooks/*,groups/*,review/*}   jax-rs    own      client   read     any-case no-store directory
-        /api/drive/favourites/*                     jax-rs    own      client   read     any-case no-store directory
-        /api/drive/sign-on/*                        jax-rs    own      client   none     no-store directory
-        /api/drive/join                             jax-rs    own      client   none     no-store directory
-        /accounts/{login/*,logout}                  jax-rs    own      client   read     no-store directory
-        /health/{live,ready}                        jax-rs    all      health   read
-        /metrics                                    jax-rs    all      admin    none
+        /api/drive/{slots,load,network,servers}     jax-rs    public   light     read    any-case limits
+        /api/drive/openapi.json                     jax-rs    all      light     read    any-case
+        /api/drive/{session,jwt,registration}       jax-rs    own      password  read    any-case no-store directory
+        /api/drive/password-link/*                  jax-rs    own      password  read    any-case no-store directory
+        /api/drive/account/{password,email}         jax-rs    own      password  read    any-case no-store directory
+        /api/drive/account/recent-sign-in           jax-rs    own      password  read    any-case no-store directory
+        /api/drive/account/second-factor            jax-rs    own      password  read    any-case no-store directory
+        /api/drive/account/*                        jax-rs    own      light     read    any-case no-store directory
+        /api/drive/{search,recent,favourites}       jax-rs    own      heavy     read    any-case no-store directory
+        /api/drive/{shares/*,people}                jax-rs    own      light     read    any-case no-store directory
+        /api/drive/{storage/*,encryption/*}         jax-rs    own      light     read    any-case no-store directory
+        /api/drive/{webhooks/*,groups/*,review/*}   jax-rs    own      light     read    any-case no-store directory
+        /api/drive/favourites/*                     jax-rs    own      light     read    any-case no-store directory
+        /api/drive/sign-on/*                        jax-rs    own      light     none    no-store directory
+        /api/drive/join                             jax-rs    own      light     none    no-store directory
+        /accounts/{login/*,logout}                  jax-rs    own      light     read    no-store directory
+        /health/{live,ready}                        jax-rs    all      admin     read    in-memory
+        /metrics                                    jax-rs    all      admin     none
 
-        /api/admin/session                          jax-rs    admin    admin    none     no-store post-signs-in
-        /api/admin/{accounts/*,spaces/*,shares/*}   jax-rs    admin    admin    none     no-store directory
-        /api/admin/{files/*,sos/*}                  jax-rs    admin    admin    none     no-store directory
-        /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
-        /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
-        /api/admin/{policy,clock/confirm}           jax-rs    admin    admin    none     no-store directory
-        /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin    none     no-store directory
-        /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin    none     no-store directory
-        /api/admin/strangers/*                      jax-rs    admin    admin    none     no-store directory
-        /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory backup
-        /api/admin/backup-plan/*                    jax-rs    admin    admin    none     no-store directory
-        /api/admin/restore-points/*                 jax-rs    admin    admin    none     no-store directory
-        /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
-        /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
-        /api/admin/objects/*                        jax-rs    admin    admin    none     no-store directory
-        /api/admin/{chunks/*,blocks/*}              jax-rs    admin    admin    none     no-store
-        /api/admin/{storage,database,fsck,jobs/*}   jax-rs    admin    admin    none     no-store
-        /api/admin/{directory,health}               jax-rs    admin    admin    none     no-store
-        /api/admin/directory/switch                 jax-rs    admin    admin    none     no-store directory
-        /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
-        /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store directory
-        /api/admin/{changes,changes.csv,search}     jax-rs    admin    admin    none     no-store directory
+        /api/admin/session                          jax-rs    admin    admin     none    no-store post-signs-in
+        /api/admin/{accounts/*,spaces/*,shares/*}   jax-rs    admin    admin     none    no-store directory
+        /api/admin/{files/*,sos/*}                  jax-rs    admin    admin     none    no-store directory
+        /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin     none    no-store directory
+        /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin     none    no-store directory
+        /api/admin/{policy,clock/confirm}           jax-rs    admin    admin     none    no-store directory
+        /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin     none    no-store directory
+        /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin     none    no-store directory
+        /api/admin/strangers/*                      jax-rs    admin    admin     none    no-store directory
+        /api/admin/backup/*                         jax-rs    admin    admin     none    no-store directory backup
+        /api/admin/backup-plan/*                    jax-rs    admin    admin     none    no-store directory
+        /api/admin/restore-points/*                 jax-rs    admin    admin     none    no-store directory
+        /api/admin/network/release                  jax-rs    admin    admin     none    no-store directory
+        /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin     none    no-store
+        /api/admin/objects/*                        jax-rs    admin    admin     none    no-store directory
+        /api/admin/{chunks/*,blocks/*}              jax-rs    admin    admin     none    no-store
+        /api/admin/{storage,database,fsck,jobs/*}   jax-rs    admin    admin     none    no-store
+        /api/admin/{directory,health}               jax-rs    admin    admin     none    no-store
+        /api/admin/directory/switch                 jax-rs    admin    admin     none    no-store directory
+        /api/admin/{history,events,clients,limits}  jax-rs    admin    admin     none    no-store
+        /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin     none    no-store directory
+        /api/admin/{changes,changes.csv,search}     jax-rs    admin    admin     none    no-store directory
 
-        /{admin/*,shared/*,style.css}               page      all      admin    read
-        /lib/chart.js                               page      all      admin    read
-        /{favicon.svg,lib/*,docs/*}                 page      all      client   read
-        /{,index.html}                              page      all      client   read     directory
-        /{start/*,drive/*,view/*,account/*,link/*}  page      all      client   read     directory
-        /home                                       page      all      client   read     any-case directory
-        /home/index                                 page      all      client   read     any-case directory
+        /{admin/*,shared/*,style.css}               page      all      admin     read
+        /lib/chart.js                               page      all      admin     read
+        /docs/search.html                           page      all      heavy     read
+        /{favicon.svg,lib/*,docs/*}                 page      all      light     read
+        /{,index.html}                              page      all      light     read    directory
+        /{start/*,drive/*,view/*,account/*,link/*}  page      all      light     read    directory
+        /home                                       page      all      light     read    any-case directory
+        /home/index                                 page      all      light     read    any-case directory
 
-        /{api/*,accounts/*,health/*,metrics/*}      none      public   client   none     any-case
+        /{api/*,accounts/*,health/*,metrics/*}      none      public   light     none    any-case
 
-        /s3/*                                       protocol  own      client   own      directory
-        /hifadhi/*                                  protocol  own      client   write    directory
-        /{dav/*,sync/*,cloudstrype/*}               protocol  own      client   read     directory
-        /sos/*                                      protocol  public   client   read     directory
-        /dtfc/*                                     protocol  public   client   read     directory fallback""");
+        /s3/*                                       protocol  own      light     own     directory
+        /hifadhi/*                                  protocol  own      light     write   directory
+        /{dav/*,sync/*,cloudstrype/*}               protocol  own      light     read    directory
+        /sos/*                                      protocol  public   light     read    directory
+        /dtfc/*                                     protocol  public   light     read    directory fallback""");
 
     /** The row of all other paths. */
     public static final Route UNKNOWN =
-            new Route("/*", Server.NONE, Callers.PUBLIC, Threads.CLIENT, Origins.NONE, Set.of());
+            new Route("/*", Server.NONE, Callers.PUBLIC, RequestClass.LIGHT, Origins.NONE, Set.of());
 
     private static final Map<ProtocolName, Route> PROTOCOLS = Stream.of(ProtocolName.values()).collect(
             Collectors.toMap(name -> name, name -> ROWS.stream()
@@ -137,7 +143,8 @@ public final class RouteTable {
     private static List<Route> parse(String table) {
         return table.lines().skip(1).filter(line -> !line.isEmpty()).map(line -> line.split(" +"))
                 .flatMap(cells -> paths(cells[0]).map(path -> new Route(path, value(Server.class, cells[1]),
-                        value(Callers.class, cells[2]), value(Threads.class, cells[3]), value(Origins.class, cells[4]),
+                        value(Callers.class, cells[2]), value(RequestClass.class, cells[3]),
+                        value(Origins.class, cells[4]),
                         Stream.of(cells).skip(5).map(flag -> value(Flag.class, flag))
                                 .collect(Collectors.toUnmodifiableSet())))).toList();
     }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.tree.Label;
 import apidrive.http.Answer;
 import apidrive.http.RequestScope;
@@ -152,6 +153,7 @@ public final class DtfcProtocol implements Protocol {
             return DtfcErrors.notFound();
         }
         if (target.has(METADATA)) {
+            RequestScope.admission(request).moveTo(RequestClass.HEAVY);
             return downloads.metadata(found.get()).map(values -> AttachmentStub.withMetadata(found.get(), values))
                     .orElseGet(() -> DtfcErrors.of(422));
         }

@@ -34,7 +34,7 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
         QueryString file = request.fileInForm();
         if (local.owns(file, request)) {
             if (request.isTrue(IN_MEMORY)) {
-                loadIntoMemory(local.open(file, request.owner()));
+                loadIntoMemory(local.open(file, request.owner(), request.http()));
             }
             return Answers.ok("Owns the file");
         }

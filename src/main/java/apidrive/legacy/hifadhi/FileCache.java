@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import apidrive.cluster.status.Capacity;
-import apidrive.common.batch.Client;
 import apidrive.directory.FilePath;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
@@ -94,10 +93,7 @@ final class FileCache {
                 delete(file);
             }
         }
-        Client.callOutsideShares(() -> {
-            evict(Set.of(file.toString()));
-            return null;
-        });
+        evict(Set.of(file.toString()));
         return open(file).filter(copy -> copy.version().object().root().equals(written.version().object().root()));
     }
 

@@ -27,6 +27,7 @@ import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Drives;
 import apidrive.object.write.UploadPreconditions;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** The files of the instances in this directory. Thread-safe. */
 record LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
@@ -49,10 +50,10 @@ record LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
      * Opens a file, or throws {@link HifadhiError}. A concurrent overwrite hides the file for a moment, so access is
      * denied only if the same entry existed before and after an attempt.
      */
-    OpenFile open(QueryString file, Caller caller) {
+    OpenFile open(QueryString file, Caller caller, HttpServletRequest request) {
         Set<Long> entries = new HashSet<>();
         do {
-            Optional<OpenFile> open = tryOpen(file.path(), caller);
+            Optional<OpenFile> open = tryOpen(file.path(), drives.of(caller, request));
             if (open.isPresent()) {
                 return open.get();
             }
@@ -62,8 +63,12 @@ record LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
 
     /** Opens a file; empty if there is none that the caller may read. */
     Optional<OpenFile> tryOpen(FilePath path, Caller caller) {
+        return tryOpen(path, drives.withoutUploads(caller));
+    }
+
+    private static Optional<OpenFile> tryOpen(FilePath path, Drive drive) {
         try {
-            return Optional.of(drives.withoutUploads(caller).open(path, Optional.empty()));
+            return Optional.of(drive.open(path, Optional.empty()));
         } catch (ProblemException e) {
             if (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN) {
                 return Optional.empty();

@@ -4,19 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Disposition;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
 import apidrive.directory.right.Caller;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.download.ContentHeaders;
 import apidrive.http.download.ObjectResponder;
 
 /** Sends files to clients and to other instances. */
 final class ReadRoutes {
-    private static final int MAX_REMOTE_READS = 64;  // each holds a thread while another instance is slow
     private static final String DISPOSITION = "Content-Disposition";
     /** Rights expire, and depend on the client's address and origin, so caches must always revalidate. */
     private static final String CACHE_CONTROL = "private, no-cache";
@@ -26,7 +25,6 @@ final class ReadRoutes {
     private final Shard shard;
     private final ObjectResponder responder;
     private final HotFiles hotFiles;
-    private final Bulkhead remoteReads = new Bulkhead("reads from other instances", MAX_REMOTE_READS);
 
     ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, ObjectResponder responder) {
         this.local = local;
@@ -55,19 +53,17 @@ final class ReadRoutes {
     }
 
     private Answer readLocal(QueryString file, HifadhiRequest request, boolean isDownload) {
-        OpenFile open = local.open(file, request.reader());
+        OpenFile open = local.open(file, request.reader(), request.http());
         hotFiles.countRead(file);
         return isDownload ? attachment(open, file, request) : asStream(file,
                 responder.of(open.object(), file.label(), open.version().storedAt(), Map.of(), request.http()));
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
-        Bulkhead.Permit permit = remoteReads.acquire();
-        try (permit) {
-            Instance owner = shard.find(file.instance())
-                    .orElseThrow(() -> new HifadhiError(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
-            return asStream(file, remote.read(owner, file, request));
-        }
+        RequestScope.admission(request.http()).beginTransfer();  // the other instance may be slow
+        Instance owner = shard.find(file.instance())
+                .orElseThrow(() -> new HifadhiError(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
+        return asStream(file, remote.read(owner, file, request));
     }
 
     /** As in Hifadhi, an unknown instance in the query string means this one. */
@@ -82,7 +78,7 @@ final class ReadRoutes {
         // An original instance passes a client's signature on unescaped, so the client can add "&internal" to it.
         boolean isInternal = request.query("internal").isPresent() && request.header(ShardClient.CLIENT).isEmpty();
         Caller caller = isInternal ? request.owner() : request.remoteReader();
-        OpenFile open = local.open(file, caller);
+        OpenFile open = local.open(file, caller, request.http());
         return attachment(open, file, request).with("Cache-Control", CACHE_CONTROL)
                 .with("Last-Updated", Answers.stamp(open.version().storedAt()));
     }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.batch.Client;
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
@@ -81,7 +80,7 @@ final class Registration {
         synchronized (this) {
             if (attempts == seen && gossip.isPresent()) {
                 attempts++;
-                Status next = Client.callOutsideShares(() -> register(gossip.get()));
+                Status next = register(gossip.get());
                 if (!status.equals(Optional.of(next))) {
                     LOG.info("Hifadhi registration succeeded={} detail={}", next.isRegistered(), next.detail());
                 }

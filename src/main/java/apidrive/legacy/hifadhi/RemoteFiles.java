@@ -84,7 +84,6 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
         OwnerDownload download = downloadForClient(owner, file, request);
         RequestScope.onEnd(download::close);
         Answer answer = download.passOn(request.http(), file.label());
-        responder.countDownload();
         return answer;
     }
 

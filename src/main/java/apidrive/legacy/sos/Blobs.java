@@ -109,7 +109,7 @@ public final class Blobs {
     /** Returns all ids in order. Reads the first page now, so that a failure still gets an error status. */
     Stream<String> list(HttpServletRequest request) {
         Drive drive = drive(request);
-        responder.countDownload();
+        drive.admission().beginTransfer();
         return drive.listAll(ALL, "", false).map(Entry::name);
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-import apidrive.common.batch.Client;
+import apidrive.common.gate.Admission;
 import apidrive.common.job.Job;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
@@ -31,30 +31,31 @@ public final class AccessCheckJob implements Job {
 
     /** One running request. It is not cancelled after {@link #close}, which may be called twice. */
     public final class Watch implements AutoCloseable {
-        private final Optional<Client> client = Client.current();
+        private final Admission request;
         private final long startNanos = System.nanoTime();
         private final Runnable check;
         private volatile Runnable readCheck = () -> { };
 
-        private Watch(Runnable check) {
+        private Watch(Admission request, Runnable check) {
+            this.request = request;
             this.check = check;
         }
 
         @Override
         public synchronized void close() {
             running.remove(this);
-            client.ifPresent(request -> outermost.remove(request, this));
+            outermost.remove(request, this);
         }
 
         private synchronized void cancel(ProblemException reason) {
             if (running.remove(this)) {
-                client.ifPresent(request -> request.cancel(reason));
+                request.cancel(reason);
             }
         }
     }
 
     private final Set<Watch> running = ConcurrentHashMap.newKeySet();
-    private final Map<Client, Watch> outermost = new ConcurrentHashMap<>();
+    private final Map<Admission, Watch> outermost = new ConcurrentHashMap<>();
     private final BooleanSupplier isDirectoryUp;
 
     public AccessCheckJob(BooleanSupplier isDirectoryUp) {
@@ -63,18 +64,20 @@ public final class AccessCheckJob implements Job {
 
     /**
      * Runs {@code check} on another thread every four seconds. If that denies access or throws UPLOAD_LOCKED, cancels
-     * the request of this thread, if it has one.
+     * the request.
      */
-    public Watch watch(Runnable check) {
-        Watch watch = new Watch(check);
+    public Watch watch(Admission request, Runnable check) {
+        Watch watch = new Watch(request, check);
         running.add(watch);
-        watch.client.ifPresent(request -> outermost.putIfAbsent(request, watch));
+        if (request != Admission.NONE) {
+            outermost.putIfAbsent(request, watch);
+        }
         return watch;
     }
 
-    /** Also runs this check until the watched request of this thread ends, or reads its next file. */
-    public void watchRead(Runnable check) {
-        Client.current().map(outermost::get).ifPresent(watch -> watch.readCheck = check);
+    /** Also runs this check until a watched request ends, or reads its next file. */
+    public void watchRead(Admission request, Runnable check) {
+        Optional.ofNullable(outermost.get(request)).ifPresent(watch -> watch.readCheck = check);
     }
 
     @Override

@@ -6,16 +6,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
+import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.common.owner.Owner;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import apidrive.chunk.postgres.LeaseOwnerTable;
-import apidrive.common.batch.Client;
-import apidrive.common.owner.Owner;
-import apidrive.common.problem.ProblemException;
-import apidrive.common.sql.SqlFailure;
 
 /** What this node last knew about the usage of owners in the directory. Thread-safe. */
 final class Balances {
@@ -72,7 +70,7 @@ final class Balances {
     void readIfStale(Owner account) {
         Room known = accounts.getIfPresent(account.id());
         if (known == null) {
-            Client.runWithoutTimeout(() -> ifUp(() -> read(account)));
+            ifUp(() -> read(account));
         } else if (System.nanoTime() - known.nanos() > FRESH.toNanos()) {
             ifUp(() -> read(account));
         }

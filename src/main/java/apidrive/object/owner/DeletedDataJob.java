@@ -23,8 +23,6 @@ import apidrive.chunk.Slots;
 import apidrive.cluster.release.DeletionPause;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.status.Capacity;
-import apidrive.common.batch.Client;
-import apidrive.common.batch.QueueState;
 import apidrive.common.job.Job;
 import apidrive.common.job.Threads;
 import apidrive.common.owner.Owner;
@@ -166,12 +164,9 @@ public final class DeletedDataJob implements Job {
     void requireAllowed(Owner payer) {
         diskRoom.requireNotExhausted();
         if (waiting.contains(payer.id())) {
-            Optional<QueueState> request = Client.current().map(Client::queueState);
-            request.ifPresent(state -> state.setAwaitsTransfer(true));
             try {
                 awaitRelease(payer);
             } finally {
-                request.ifPresent(state -> state.setAwaitsTransfer(false));
             }
         }
         String refusal = refusals.get(payer.id());
@@ -197,8 +192,6 @@ public final class DeletedDataJob implements Job {
 
     private void awaitRelease(Owner payer) {
         for (long waits = 0; waiting.contains(payer.id()); waits++) {
-            Client.requireNotCancelled();
-            Client.current().ifPresent(Client::endTurn);
             if (waits == MAX_WAIT.dividedBy(INTERVAL) || !Threads.sleep(INTERVAL)) {
                 throw BUSY.because("the space of deleted data and failed uploads is still being freed", MAX_WAIT);
             }

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-import apidrive.common.batch.Client;
 import apidrive.common.wire.BulkFilter;
 
 /** The bytes of a running upload, which count against its owner until the directory has them. Thread-safe. */
@@ -55,7 +54,7 @@ public final class Reservation implements AutoCloseable {
      * meanwhile use the same room for its other uploads.
      */
     public void settle() {
-        Client.runWithoutTimeout(() -> counter.ifPresent(Counter::refresh));
+        counter.ifPresent(Counter::refresh);
         close();
     }
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
-import apidrive.common.batch.Client;
+import apidrive.common.wire.Chunk;
 import apidrive.object.BlockStream;
 
 /** A range of an object's bytes that is being read. */
@@ -35,16 +35,15 @@ public final class RangeReader implements AutoCloseable {
     /** Writes the bytes, leaf by leaf. An exception may leave the output incomplete. */
     public void writeTo(OutputStream out) throws IOException {
         for (byte[] data = blocks.get(); data != null; data = blocks.get()) {
-            out.write(data);
+            for (int done = 0; done < data.length; done += Chunk.MAX_BYTES) {  // an answer copies each write
+                out.write(data, done, Math.min(Chunk.MAX_BYTES, data.length - done));
+            }
         }
     }
 
-    /** Returns the bytes as a stream, which can be read until this reader is closed or its request cancelled. */
+    /** Returns the bytes as a stream, which can be read until this reader is closed. */
     public InputStream stream() {
-        return new BlockStream(() -> {
-            Client.requireNotCancelled();  // a copy would not notice otherwise
-            return blocks.get();
-        });
+        return new BlockStream(blocks::get);
     }
 
     /** Returns a reader of the blocks that {@code decoded} produces from this reader's bytes. */

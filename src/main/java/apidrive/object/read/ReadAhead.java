@@ -16,7 +16,6 @@ import java.util.concurrent.FutureTask;
 
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
-import apidrive.common.batch.Client;
 import apidrive.common.job.Futures;
 import apidrive.common.tree.TreeWalk.Leaf;
 import apidrive.common.wire.Chunk;
@@ -83,8 +82,7 @@ public final class ReadAhead implements AutoCloseable {
             while (group.size() < groupSize && leaves.hasNext()) {
                 group.add(leaves.next());
             }
-            FutureTask<Map<ChunkId, Chunk>> fetching =
-                    new FutureTask<>(Client.forCurrent(() -> reader.read(ids(group)))::get);
+            FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> reader.read(ids(group)));
             if (!groups.isEmpty()) {
                 executor.execute(fetching);  // the first group is fetched on the reader's thread
             }

@@ -16,7 +16,6 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.common.batch.Client;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeShape;
@@ -85,7 +84,7 @@ public final class UploadAppend {
         } finally {
             if (uploader.sent() > savedChunks) {
                 long bytes = (uploader.sent() - savedChunks) * Chunk.MAX_BYTES;
-                Client.runWithoutTimeout(() -> table.addDiscarded(claim, bytes));
+                table.addDiscarded(claim, bytes);
                 reserved.settle();
             }
         }

@@ -25,8 +25,7 @@ import java.util.function.Supplier;
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
-import apidrive.common.batch.Bulkhead;
-import apidrive.common.batch.Client;
+import apidrive.common.gate.Admission;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -60,7 +59,7 @@ public final class Uploads {
     private static final Set<Problem> GONE = Set.of(OBJECT_DELETED, CHUNK_NOT_FOUND, OBJECT_NOT_FOUND);
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private record Writer(Optional<Client> client, ProgressSaver saver) {
+    private record Writer(Admission request, ProgressSaver saver) {
     }
 
     private final UploadTable table;
@@ -68,7 +67,6 @@ public final class Uploads {
     private final Supplier<NodeId> directory;
     private final UploadAppend.LeafSource leafSource;
     private final InstantSource clock;
-    private final Bulkhead bulkhead;
     private final OwnerLimits limits;
     private final AccessCheckJob accessChecks;
     private final long maxBytes;
@@ -80,18 +78,17 @@ public final class Uploads {
 
     /**
      * {@code directory} returns the id of the directory, which owns the pins; {@code database} is its database.
-     * {@code bulkhead} limits how many requests run at the same time; an object has at most {@code maxBytes} bytes. An
-     * upload expires when it has received nothing for {@code lifetime}.
+     * An object has at most {@code maxBytes} bytes. An upload expires when it has received nothing for
+     * {@code lifetime}.
      */
     public Uploads(Database database, ReplicatedChunks chunks, Supplier<NodeId> directory,
-            UploadAppend.LeafSource leafSource, InstantSource clock, Bulkhead bulkhead, OwnerLimits limits,
+            UploadAppend.LeafSource leafSource, InstantSource clock, OwnerLimits limits,
             AccessCheckJob accessChecks, long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.directory = directory;
         this.leafSource = leafSource;
         this.clock = clock;
-        this.bulkhead = bulkhead;
         this.limits = limits;
         this.accessChecks = accessChecks;
         this.maxBytes = maxBytes;
@@ -151,7 +148,7 @@ public final class Uploads {
      * @param declared number of bytes in this request; -1 if unknown
      */
     public Upload append(String secret, long offset, OptionalLong length, InputStream in, long declared,
-            Optional<Checksum> checksum, Runnable admission) throws IOException {
+            Optional<Checksum> checksum, Runnable admission, Admission request) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
         Optional.ofNullable(writers.get(id)).ifPresent(older -> {
@@ -159,27 +156,23 @@ public final class Uploads {
             cancel(older);
         });
         UploadTable.Claim claim = table.claim(id, offset, clock.instant());
-        Writer writer = new Writer(Client.current(), new ProgressSaver());
+        Writer writer = new Writer(request, new ProgressSaver());
         try {
             cancel(writers.put(id, writer));
             limits.admitPin(claim.row().owner(), claim.row().writeConcern());
-            Client.setPrincipal(claim.row().owner());
-            Bulkhead.Permit permit = bulkhead.acquire();
-            try (permit) {
-                Upload before = claim.row().upload();
-                OptionalLong total = resolveLength(before.length(), length);
-                requireRoom(offset, total, declared);
-                if (before.root().isPresent()) {
-                    return before;
-                }
-                ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
-                        claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
-                AccessCheckJob.Watch watch = accessChecks.watch(() -> table.requireCurrent(claim));
-                try (watch; Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
-                    return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
-                            clock, this::expiry, contentKey(secret, before))
-                            .run(reserved.count(in), checksum, writer.saver());
-                }
+            Upload before = claim.row().upload();
+            OptionalLong total = resolveLength(before.length(), length);
+            requireRoom(offset, total, declared);
+            if (before.root().isPresent()) {
+                return before;
+            }
+            ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
+                    claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
+            AccessCheckJob.Watch watch = accessChecks.watch(request, () -> table.requireCurrent(claim));
+            try (watch; Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
+                return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
+                        clock, this::expiry, contentKey(secret, before))
+                        .run(reserved.count(in), checksum, writer.saver());
             }
         } catch (ProblemException failure) {
             if (!GONE.contains(failure.problem())) {
@@ -218,7 +211,7 @@ public final class Uploads {
 
     private static void cancel(Writer older) {
         if (older != null) {
-            older.client().ifPresent(client -> client.cancel(UploadTable.superseded()));
+            older.request().cancel(UploadTable.superseded());
         }
     }
 

@@ -70,7 +70,7 @@ public final class ChunkUploader implements ChunkSink {
     public void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
         sent++;
-        if (inFlight.size() == MAX_IN_FLIGHT) {
+        while (inFlight.size() == MAX_IN_FLIGHT || !inFlight.isEmpty() && chunks.hasBacklog()) {
             await(inFlight.remove());
         }
         inFlight.add(submit(chunk, object.map(root ->

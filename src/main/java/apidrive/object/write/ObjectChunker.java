@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import apidrive.common.batch.Client;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -63,7 +62,6 @@ public final class ObjectChunker {
                 add(leaf);
                 leaf = new byte[Chunk.MAX_BYTES];
                 filled = 0;
-                Client.current().ifPresent(Client::shareProcessors);  // a copy reads nothing from its client
             }
         }
         return total;

@@ -3,7 +3,6 @@ package apidrive.object.write;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.batch.Client;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
@@ -26,13 +25,12 @@ public interface ObjectCommitter<T> {
 
     /**
      * Releases the pin after a failure, unless the transaction of {@link #commit} may still be running. In that case
-     * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use. The release does not
-     * time out behind the client's other requests: the client could then keep bytes that no limit counts.
+     * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use.
      */
     default void releaseAfter(Throwable failure, UUID pin, long size, boolean isCommitting) {
         if (!isCommitting || hasEnded(failure)) {
             try {
-                Client.runWithoutTimeout(() -> release(pin, size));
+                release(pin, size);
             } catch (RuntimeException e) {
                 failure.addSuppressed(e);
             }

@@ -8,7 +8,6 @@ import static apidrive.common.problem.Problem.TOO_LARGE;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,7 +15,6 @@ import java.util.function.Function;
 import apidrive.chunk.Slots;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.text.Formats;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -41,14 +39,12 @@ public final class ObjectWriter {
 
     private final ReplicatedChunks chunks;
     private final ObjectLookup lookup;
-    private final Bulkhead bulkhead;
     private final long maxBytes;
 
-    /** {@code bulkhead} limits how many uploads run at the same time; an object has at most {@code maxBytes} bytes. */
-    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup lookup, Bulkhead bulkhead, long maxBytes) {
+    /** An object has at most {@code maxBytes} bytes. */
+    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup lookup, long maxBytes) {
         this.chunks = chunks;
         this.lookup = lookup;
-        this.bulkhead = bulkhead;
         this.maxBytes = maxBytes;
     }
 
@@ -86,18 +82,6 @@ public final class ObjectWriter {
         });
     }
 
-    /**
-     * Reads up to {@code limit} bytes, fewer only at the end of the stream. This counts against the limit on
-     * concurrent uploads, because a client can send them slowly.
-     */
-    public byte[] readFirst(InputStream in, int limit) throws IOException {
-        Bulkhead.Permit permit = bulkhead.acquire();
-        try (permit) {
-            byte[] buffer = new byte[limit];
-            return Arrays.copyOf(buffer, in.readNBytes(buffer, 0, limit));
-        }
-    }
-
     /** Describes a file that is stored inline, and checks it like {@link #writeEncrypted}. Stores nothing. */
     public StoredObject describe(ObjectHasher plain, InlineBytes encrypted, UploadPreconditions condition,
             Label label) {
@@ -116,16 +100,8 @@ public final class ObjectWriter {
 
     private <T> T write(InputStream in, Consumer<byte[]> leaves, WriteConcern writeConcern, Runnable admission,
             ObjectCommitter<T> committer, Function<ObjectChunker, StoredObject> finish) throws IOException {
-        Bulkhead.Permit permit = bulkhead.acquire();
-        try (permit) {
-            UUID pin = committer.newPin();
-            return write(in, leaves, new ChunkUploader(chunks, writeConcern, admission, pin, committer.uploader()),
-                    pin, committer, finish);
-        }
-    }
-
-    private <T> T write(InputStream in, Consumer<byte[]> leaves, ChunkUploader uploader, UUID pin,
-            ObjectCommitter<T> committer, Function<ObjectChunker, StoredObject> finish) throws IOException {
+        UUID pin = committer.newPin();
+        ChunkUploader uploader = new ChunkUploader(chunks, writeConcern, admission, pin, committer.uploader());
         long start = System.nanoTime();
         boolean isCommitting = false;
         try {

@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.common.batch.Client;
 import apidrive.common.config.CloudConfig.Endpoint;
 import apidrive.directory.store.StoreSecrets;
 import org.apache.hc.core5.http.HttpStatus;
@@ -68,8 +67,7 @@ record ProviderApi(OAuthClient client, UUID store, StoreSecrets secrets, Object 
         synchronized (refreshLock) {
             acquireRefreshPermit();
             try {
-                return Client.callOutsideShares(() ->
-                        secrets.update(store, current -> current.equals(stale) ? client.refresh(current) : current));
+                return secrets.update(store, current -> current.equals(stale) ? client.refresh(current) : current);
             } finally {
                 refreshes.release();
             }

@@ -110,7 +110,7 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
         if (reachable.isEmpty()) {
             return Optional.empty();
         }
-        FairQueue.Ticket ticket = sent.enterInGroup(ownerOfStore.apply(store));
+        FairQueue.Ticket ticket = sent.enter(ownerOfStore.apply(store));
         try {
             long start = System.nanoTime();
             if (!ticket.awaitWhile(() -> System.nanoTime() - start < TIMEOUT.toNanos())) {

@@ -1,6 +1,5 @@
 package apidrive.api.dav;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +9,6 @@ import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.UUID;
 
-import apidrive.common.batch.LeavingClient;
 import org.junit.jupiter.api.Test;
 
 class DavXmlTest {
@@ -25,14 +23,6 @@ class DavXmlTest {
 
         assertThat(name.get()).isNull();
         Reference.reachabilityFence(xml);
-    }
-
-    @Test
-    void the_parser_yields_after_each_kibibyte_and_stops_when_its_client_is_gone() {
-        byte[] body = ("<prop xmlns='DAV:'>" + "x".repeat(12_000) + "</prop>").getBytes(UTF_8);
-
-        assertThatThrownBy(() -> LeavingClient.serve(10, () -> new Xml().read(body, "DAV:", "prop")))
-                .matches(BUSY::matches);
     }
 
     @Test

@@ -8,8 +8,6 @@ import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -27,13 +25,14 @@ import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Limits on object size, stores per address and concurrent transfers; and behaviour under load. */
 class ObjectLimitsIT {
     private static final String PATH = "/api/drive/object";
-    private static final int CLIENTS = 40;  // their uploads have more chunks in flight than the queue holds
+    private static final int CLIENTS = 40;  // their uploads have more chunks than the queue holds
 
     @Test
     void limits_object_size_with_or_without_content_length() {
@@ -69,36 +68,6 @@ class ObjectLimitsIT {
     }
 
     @Test
-    void transfers_over_the_concurrency_limit_get_503() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("uploads", "1", "downloads", "1", "transfer-wait", "PT0S"))) {
-            TestClient web = TestClient.of(node);
-            String large = web.stream("PUT", PATH, new GeneratedBytes(64 << 20)).document().text("Root").orElseThrow();
-            try (Socket slow = open(web, "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n"
-                    + "Expect: 100-continue\r\n\r\n")) {
-                assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
-                Awaitility.await().untilAsserted(() -> assertThat(web.put(PATH, new byte[1]).status()).isEqualTo(503));
-                Reply refused = web.put(PATH, new byte[1]);
-                assertThat(refused.problem()).isEqualTo("busy");
-                assertThat(refused.header("Retry-After")).isNotNull();
-            }
-            Awaitility.await().untilAsserted(() -> assertThat(web.put(PATH, new byte[1]).status()).isEqualTo(201));
-            try (Socket slow = open(web, "GET " + PATH + "/" + large + " HTTP/1.1\r\nHost: x\r\n\r\n")) {
-                assertThat(slow.getInputStream().read()).isEqualTo('H');
-                assertThat(web.get(PATH + "/" + large, "Range", "bytes=0-0").problem()).isEqualTo("busy");
-                assertThat(web.head(PATH + "/" + large).status()).isEqualTo(200);
-            }
-            Awaitility.await().untilAsserted(() ->
-                    assertThat(web.get(PATH + "/" + large, "Range", "bytes=0-0").status()).isEqualTo(206));
-            for (int i = 0; i < 3; i++) {
-                assertThat(web.head(PATH + "/" + large + ".apidrive").status()).isEqualTo(200);
-                assertThat(web.get(PATH + "/" + large, "Range", "bytes=99999999-").status()).isEqualTo(416);
-                assertThat(web.get(PATH + "/" + large + "?name=a%0Ab").status()).isEqualTo(400);
-                assertThat(web.get(PATH + "/" + large + ".apidrive").status()).as("no permit leaked").isEqualTo(200);
-            }
-        }
-    }
-
-    @Test
     void a_blocked_database_pauses_the_upload() throws Exception {
         long size = 96 << 20;
         AtomicLong sent = new AtomicLong();
@@ -129,9 +98,9 @@ class ObjectLimitsIT {
     }
 
     @Test
-    void concurrent_stores_wait_while_the_queue_is_full() throws Exception {
+    void concurrent_uploads_leave_room_in_the_queue_of_chunks() throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
-        try (TestNode node = TestNode.start(Map.of("uploads", "100"));
+        try (TestNode node = TestNode.start();
              Connection connection = node.database().superuser().getConnection()) {
             TestClient web = TestClient.of(node);
             connection.setAutoCommit(false);
@@ -139,7 +108,8 @@ class ObjectLimitsIT {
             Future<List<Integer>> statuses = thread.submit(
                     () -> runConcurrently(number -> web.put(PATH, random(2_200_000 + number)).status()));
 
-            Awaitility.await().until(() -> web.get("/metrics").text().contains("apidrive_store_queue 1024"));
+            Awaitility.await().until(() -> TestThreads.in("ChunkUploader.await").size() >= CLIENTS);
+            assertThat(web.metric("apidrive_store_queue ")).isLessThan(512);
             connection.rollback();
 
             assertThat(statuses.get()).containsOnly(201);
@@ -191,12 +161,5 @@ class ObjectLimitsIT {
         } finally {
             threads.shutdownNow();
         }
-    }
-
-    private static Socket open(TestClient web, String request) throws Exception {
-        Socket socket = new Socket("127.0.0.1", web.uri("/").getPort());
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        socket.getOutputStream().flush();
-        return socket;
     }
 }

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects as ordinary HTTP tools see them. */
 class ObjectTest {
+    private static final String TRANSFERS = "apidrive_gate_running{class=\"transfer\"}";
     private static final String PATH = "/api/drive/object";
     private static final byte[] DATA = TestFiles.random(300_000);
     private static final String TAG = '"' + sha("SHA-256", DATA) + '"';
@@ -368,7 +369,7 @@ class ObjectTest {
 
         assertThat(web.get(PATH + "/" + root).bytes()).isEqualTo(DATA);
         assertThat(node.database().texts("SELECT root FROM apidrive.object")).isSubsetOf(before);
-        Awaitility.await().untilAsserted(() -> assertThat(web.metric("apidrive_object_uploads ")).isZero());
+        Awaitility.await().untilAsserted(() -> assertThat(web.metric(TRANSFERS)).isZero());
     }
 
     @Test
@@ -378,9 +379,9 @@ class ObjectTest {
             socket.getOutputStream().write(("GET " + PATH + "/" + large + " HTTP/1.1\r\nHost: x\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().readNBytes(100_000)).hasSize(100_000);
-            assertThat(web.metric("apidrive_object_downloads ")).isPositive();
+            assertThat(web.metric(TRANSFERS)).isPositive();
         }
-        Awaitility.await().untilAsserted(() -> assertThat(web.metric("apidrive_object_downloads ")).isZero());
+        Awaitility.await().untilAsserted(() -> assertThat(web.metric(TRANSFERS)).isZero());
     }
 
     @Test

@@ -37,11 +37,14 @@ import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.KeyRing;
 import apidrive.common.config.Settings;
+import apidrive.common.gate.GateLimits;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
+import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
-import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.connection.Gate;
+import apidrive.http.connection.GateFilter;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Dispatcher;
 import apidrive.http.route.RouteTable;
@@ -88,10 +91,11 @@ class PeerHandlerTest {
      * Runs the handler as a node does: behind the filter that reads the body of a refused call. Without it, Jetty
      * closes the connection while the client is still sending, and the client may miss the refusal.
      */
-    private record BehindNodeFilter(PeerHandler handler, SlowClientFilter filter) implements Filter {
+    private record BehindNodeFilter(PeerHandler handler, GateFilter filter) implements Filter {
         BehindNodeFilter(PeerHandler handler) {
-            this(handler, new SlowClientFilter(ConfigReader.read(Settings.of(new Properties(), Map.of())),
-                    new ClientAddresses(List.of()), RouteTable::ofBothPaths));
+            this(handler, new GateFilter(new Gate(new GateLimits(1 << 30, 0, 2, 8), new SimpleMeterRegistry()),
+                    ConfigReader.read(Settings.of(new Properties(), Map.of())).clients().transfers(),
+                    new ClientAddresses(List.of()), RouteTable::ofBothPaths, ProblemAnswers::refusal));
         }
 
         @Override

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.connection.GateFilter;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
@@ -55,7 +55,7 @@ class CountedConnectionTest {
         @Override
         public Connection newConnection(Connector connector, EndPoint endPoint) {
             Connection connection = new CountedConnection(getHttpConfiguration(), connector, endPoint,
-                    ConnectionMemory.ofProcess(false), ParserTurns.newQueue());
+                    new ConnectionMemory(Long.MAX_VALUE, 1));
             connection.addEventListener(new Connection.Listener() {
                 @Override
                 public void onClosed(Connection ended) {
@@ -70,7 +70,7 @@ class CountedConnectionTest {
     private final class Counter extends Handler.Abstract {
         @Override
         public boolean handle(Request request, Response response, Callback callback) throws InterruptedException {
-            request.setAttribute(SlowClientFilter.REACHED, true);
+            request.setAttribute(GateFilter.REACHED, true);
             requests.incrementAndGet();
             begun.countDown();
             reset.await();

@@ -19,14 +19,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-import apidrive.common.batch.FairQueue;
 import apidrive.common.tls.ServerCertificate;
-import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.connection.GateFilter;
 import apidrive.testing.Thorough;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.Content;
@@ -37,6 +35,7 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -53,25 +52,23 @@ class TlsConnectionTest {
     private static final String CHUNKED = "PUT / HTTP/1.1\r\nHost: 127.0.0.1\r\nTransfer-Encoding: chunked\r\n\r\n";
     private static final byte[] START_OF_HELLO = {22, 3, 1, 2, 0, 1};
 
-    private final FairQueue handshakes = new FairQueue(1, 8);
     private final ConnectionMemory memory =
             new ConnectionMemory(MAX_CONNECTIONS * CONNECTION_BYTES + USUAL_HANDSHAKE_BYTES, CONNECTION_BYTES);
     private final Server server = new Server();
     private volatile ServerCertificate certificate;
-    private FairConnector connector;
+    private ServerConnector connector;
 
     @BeforeEach
     void start() throws Exception {
         certificate = ServerCertificate.derive(new byte[] {1}, HOST);
-        connector = new FairConnector(server, FairConnector.newQueue(),
-                new TlsContext(() -> certificate).connections(handshakes), new Connections());
+        connector = new ServerConnector(server, new TlsContext(() -> certificate).connections(), new Connections());
         connector.setHost(HOST);
         connector.setIdleTimeout(0);
         server.addConnector(connector);
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) {
-                request.setAttribute(SlowClientFilter.REACHED, true);  // keeps the connection open
+                request.setAttribute(GateFilter.REACHED, true);  // keeps the connection open
                 response.setStatus(404);
                 Content.Source.consumeAll(request, callback);
                 return true;
@@ -106,23 +103,7 @@ class TlsConnectionTest {
     }
 
     @Test
-    void only_handshakes_wait_in_the_queue() throws Exception {
-        try (SSLSocket established = handshake("TLSv1.2")) {  // in this version, the server finishes first
-            FairQueue.Ticket busy = handshakes.enter("192.0.2.1/32");
-            busy.admitted().get();
-            FutureTask<SSLSocket> next = new FutureTask<>(() -> handshake("TLSv1.3"));
-            new Thread(next).start();
-            await().until(() -> handshakes.waiting() == 1);
-            assertThat(answer(established)).contains(" 404 ");
-
-            busy.release();
-
-            next.get().close();
-        }
-    }
-
-    @Test
-    void unfinished_handshakes_hold_no_place_and_are_evicted() throws Exception {
+    void unfinished_handshakes_are_evicted() throws Exception {
         try (Socket first = unfinished(); Socket second = unfinished(); Socket third = unfinished();
                 SSLSocket other = handshake("TLSv1.3")) {
             await().until(() -> connector.getConnectedEndPoints().size() == MAX_CONNECTIONS);
@@ -293,7 +274,7 @@ class TlsConnectionTest {
     private final class Connections extends HttpConnectionFactory {
         @Override
         public Connection newConnection(Connector accepting, EndPoint endPoint) {
-            return new CountedConnection(getHttpConfiguration(), accepting, endPoint, memory, ParserTurns.newQueue());
+            return new CountedConnection(getHttpConfiguration(), accepting, endPoint, memory);
         }
     }
 }

@@ -16,19 +16,18 @@ class PeerQueuesTest {
     private final List<CompletableFuture<?>> running = new ArrayList<>();
 
     @Test
-    void one_client_leaves_connections_to_other_clients_and_routes() {
+    void one_route_leaves_connections_to_other_routes() {
         for (int i = 0; i < 2 * CONNECTIONS; i++) {
-            starts("/fetch", "127.0.0.1");
+            starts("/fetch");
         }
 
-        assertThat(starts("/fetch", "127.0.0.1")).isFalse();
-        assertThat(starts("/fetch", "127.0.0.2")).isTrue();
-        assertThat(starts("/ping", "")).isTrue();
+        assertThat(starts("/fetch")).isFalse();
+        assertThat(starts("/ping")).isTrue();
     }
 
-    private boolean starts(String route, String client) {
+    private boolean starts(String route) {
         CompletableFuture<?> answer = new CompletableFuture<>();
-        queues.enqueue(URI.create("http://127.0.0.1"), route, client, answer, () -> {
+        queues.enqueue(URI.create("http://127.0.0.1"), route, answer, () -> {
             running.add(answer);
             return answer;
         });

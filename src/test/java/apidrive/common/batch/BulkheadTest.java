@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,12 +28,12 @@ class BulkheadTest {
 
     @Test
     void returns_what_the_work_returns() {
-        assertThat(new Bulkhead(1, 0).run(() -> "done")).isEqualTo("done");
+        assertThat(new Bulkhead(1, 0, "busy", Duration.ZERO).run(() -> "done")).isEqualTo("done");
     }
 
     @Test
     void runs_a_waiting_call_when_another_one_finishes() throws Exception {
-        Bulkhead bulkhead = new Bulkhead(1, 1);
+        Bulkhead bulkhead = new Bulkhead(1, 1, "busy", Duration.ZERO);
         Future<String> first = others.submit(() -> bulkhead.run(this::stay));
         inside.await();
         Future<String> second = others.submit(() -> bulkhead.run(() -> "second"));
@@ -47,7 +48,7 @@ class BulkheadTest {
 
     @Test
     void refuses_a_call_when_the_queue_is_full() throws Exception {
-        Bulkhead bulkhead = new Bulkhead(1, 0);
+        Bulkhead bulkhead = new Bulkhead(1, 0, "busy", Duration.ZERO);
         others.submit(() -> bulkhead.run(this::stay));
         inside.await();
 
@@ -57,24 +58,8 @@ class BulkheadTest {
     }
 
     @Test
-    void a_client_waits_behind_its_own_call_while_another_passes() throws Exception {
-        Bulkhead bulkhead = new Bulkhead(2, "busy");
-        FixedClient greedy = new FixedClient("a", "");
-        others.submit(() -> greedy.serve(() -> bulkhead.run(this::stay)));
-        inside.await();
-        Future<String> second = others.submit(() -> greedy.serve(() -> bulkhead.run(() -> "second")));
-        await().until(() -> bulkhead.waiting() == 1);
-
-        assertThat(new FixedClient("b", "").serve(() -> bulkhead.run(() -> "other"))).isEqualTo("other");
-
-        assertThat(second).isNotDone();
-        leave.countDown();
-        assertThat(second.get()).isEqualTo("second");
-    }
-
-    @Test
     void work_that_throws_releases_its_permit() {
-        Bulkhead bulkhead = new Bulkhead(1, 0);
+        Bulkhead bulkhead = new Bulkhead(1, 0, "busy", Duration.ZERO);
         assertThatThrownBy(() -> bulkhead.run(() -> {
             throw new IllegalArgumentException("broken");
         })).hasMessage("broken");

@@ -114,18 +114,6 @@ class ReadBatcherTest {
     }
 
     @Test
-    void another_client_enters_a_full_queue_and_shares_the_next_query() throws Exception {
-        queueReads(40);
-        Future<Map<ChunkId, GetResult>> other =
-                clients.submit(() -> new FixedClient("127.0.0.2", "").serve(() -> reads.get(Set.of(id(45)))));
-        await().until(() -> reads.waiting() == 41 || other.isDone());
-
-        store.letReadThrough(ALL);
-
-        assertThat(other.get()).containsKeys(id(0), id(45));
-    }
-
-    @Test
     void an_interrupted_client_does_not_block_others() throws Exception {
         store.holdReads();
         clients.submit(() -> reads.get(Set.of(id(0))));

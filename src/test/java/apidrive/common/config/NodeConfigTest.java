@@ -49,7 +49,7 @@ class NodeConfigTest {
         assertThat(config.chunks().slots()).isEqualTo(327_680);
         assertThat(config.chunks().lifetime()).isEqualTo(Duration.ofDays(30));
         assertThat(config.chunks().cacheBytes()).isEqualTo(64L << 20);
-        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 32, 64, Duration.ofDays(1)));
+        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, Duration.ofDays(1)));
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
                 Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(), Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
@@ -168,13 +168,13 @@ class NodeConfigTest {
     void validates_the_ranges_of_object_limits() {
         NodeConfig config =
                 ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB",
-                "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "1s")));
-        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 1, 2, Duration.ofSeconds(1)));
+                "APIDRIVE_UPLOAD_LIFETIME", "1s")));
+        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, Duration.ofSeconds(1)));
 
         assertThatThrownBy(() ->
                 ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB",
-                "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
+                "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(2));
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(1));
     }

@@ -26,7 +26,7 @@ class JobLockTest {
 
     @BeforeEach
     void connect() {
-        directory = new SameDatabase(database, database.runner(), new ConnectionShares(8)).connect(firstNode);
+        directory = new SameDatabase(database, database.runner(), new ConnectionQueue(8)).connect(firstNode);
         first = new JobLock(directory, firstNode);
         second = new JobLock(directory, newId());
         first.step(Instant.now());

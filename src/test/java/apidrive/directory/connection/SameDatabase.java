@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 
+import apidrive.cluster.failover.Failover;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.common.config.KeyRing;
 import apidrive.common.sql.DamageWatch;
@@ -16,7 +17,7 @@ import apidrive.directory.secret.MasterKey;
 import apidrive.testing.TestDatabase;
 
 /** A directory in the database of a test. Its checks do not use {@code pool}. */
-record SameDatabase(TestDatabase database, DataSource pool, ConnectionShares shares) implements DirectorySource {
+record SameDatabase(TestDatabase database, DataSource pool, ConnectionQueue queue) implements DirectorySource {
     DirectoryConnection connect(NodeId node) {
         DirectoryConnection directory = new DirectoryConnection(this, new DirectoryCheck(this, node,
                 new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))),

@@ -7,19 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
@@ -33,27 +29,23 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Eve sends many requests, and a lock in the database keeps them from ending. Other clients must get their answers
  * meanwhile, and Eve hers afterwards. X-Forwarded-For gives the clients their addresses.
  */
-@Thorough
 class FairnessIT {
     private static final String FROM = "X-Forwarded-For";
     private static final String OFFICE = "192.0.2.1";
     private static final String HOME = "198.51.100.1";
     private static final String LOCK_SPACE =
             "SELECT pg_advisory_xact_lock(('x' || encode(sha256('eve'), 'hex'))::bit(64)::bigint)";
-    private static final String LOCK_FAILURES = "SELECT FROM directory.sign_in_failure FOR UPDATE";
     private static final String BLOCKED = """
             SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'""";
 
     private static TestNode node;
+    private static TestClient administrator;
     private static TestClient ada;
-    private static TestClient eveInBrowser;
     private static String eve;
 
     private final List<Socket> flood = new ArrayList<>();
@@ -62,10 +54,9 @@ class FairnessIT {
     static void start() {
         node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "registration", "true",
                 "open-network", "false"));
-        TestClient administrator = TestAccounts.administrator(node);
+        administrator = TestAccounts.administrator(node);
         ada = TestAccounts.invite(administrator, "ada");
-        eveInBrowser = TestAccounts.invite(administrator, "eve");
-        eve = "Authorization: Bearer " + TestAccounts.appPassword(eveInBrowser);
+        eve = newColleague("eve");
     }
 
     @AfterAll
@@ -127,7 +118,7 @@ class FairnessIT {
     @Test
     void writers_from_many_addresses_that_wait_for_one_space_leave_a_connection() throws Exception {
         try (Connection lock = lock(LOCK_SPACE)) {
-            for (int number = 0; number < 20; number++) {
+            for (int number = 0; number < 15; number++) {
                 flood.add(send("203.0.113." + number, eve, "MKCOL /dav/eve/crowd" + number, 0, ""));
             }
             await().until(() -> TestThreads.in("Transactions.changeAlone").size() == flood.size());
@@ -137,26 +128,6 @@ class FairnessIT {
         }
 
         assertThat(statuses()).containsOnly(201);
-    }
-
-    @Test
-    void listings_that_have_waited_for_their_body_take_turns_again() throws IOException {
-        String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
-        String body = "<propfind xmlns='DAV:'><prop>" + "<a/>".repeat(490) + "</prop></propfind>";
-        IntStream.range(0, 300).forEach(number -> ada.put(FILES + "ada/many/" + number, "").is(201));
-        for (int i = 0; i < 40; i++) {
-            flood.add(send("192.0.2.6", credential + "\r\nDepth: 1\r\nExpect: 100-continue", "PROPFIND /dav/ada/many/",
-                    body.length(), ""));
-        }
-        assertThat(statuses()).containsOnly(100);
-
-        for (Socket socket : flood) {
-            socket.getOutputStream().write(body.getBytes(US_ASCII));
-        }
-
-        int turns = 3 * Runtime.getRuntime().availableProcessors();
-        await().until(() -> !TestThreads.in("Turn.awaitNext").isEmpty() || turns >= flood.size());
-        signInListAndUpload(HOME);
     }
 
     @Test
@@ -179,46 +150,15 @@ class FairnessIT {
     }
 
     @Test
-    void one_address_does_not_block_the_sign_ins_of_others() throws Exception {
-        String guess = "{\"Name\":\"eve\",\"Password\":\"a wrong password\"}";
-        TestClient.of(node).with(FROM, "192.0.2.2").postJson("/api/drive/jwt", guess).is(401);
-        try (Connection lock = lock(LOCK_FAILURES)) {
-            flood(64, "192.0.2.2", "Content-Type: application/json", number -> "POST /api/drive/jwt", guess);
-            awaitBlocked(1);
-
-            signInListAndUpload(HOME);
-            lock.rollback();
-        }
-
-        assertThat(statuses()).containsOnly(401, 429);
-    }
-
-    @Test
-    void one_address_does_not_block_the_link_passwords_of_others() throws Exception {
-        ada.put(FILES + "ada/linked", "text");
-        String link = URI.create(TestFiles.createLink(ada, "ada/linked", "Password", PASSWORD)).getPath();
-        String guess = "Basic " + Base64.getEncoder().encodeToString(":wrong".getBytes(US_ASCII));
-        TestClient.of(node).get(link, FROM, "192.0.2.3", "Authorization", guess).is(401);
-        try (Connection lock = lock(LOCK_FAILURES)) {
-            flood(64, "192.0.2.3", "Authorization: " + guess, number -> "GET " + link, "");
-            awaitBlocked(1);
-
-            TestClient.of(node).basic(PASSWORD).get(link, FROM, HOME).is(200);
-            lock.rollback();
-        }
-
-        assertThat(statuses()).containsOnly(401, 429);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/api/drive/search?q=a", "/api/drive/account"})
-    void scans_wait_behind_those_of_their_own_address(String route) throws Exception {
+    void searches_wait_behind_those_of_their_own_account() throws Exception {
+        String colleague = newColleague("searcher");
         try (Connection lock = lock("LOCK TABLE directory.entry")) {
-            flood(80, OFFICE, eve, number -> "GET " + route, "");
-            awaitBlocked(1);
-            flood(1, HOME, eve, number -> "GET " + route, "");
+            flood(40, OFFICE, eve, number -> "GET /api/drive/search?q=a", "");
+            await().until(() -> gate("running", "heavy") + gate("waiting", "heavy") == 40);
+            double waiting = gate("waiting", "heavy");
+            flood(1, OFFICE, colleague, number -> "GET /api/drive/search?q=a", "");
 
-            awaitBlocked(2);
+            await().until(() -> gate("running", "heavy") == 41 - waiting);
             lock.rollback();
         }
 
@@ -226,20 +166,49 @@ class FairnessIT {
     }
 
     @Test
-    void an_address_behind_a_proxy_cannot_queue_requests_on_all_connections() throws Exception {
-        try (Connection lock = lock(LOCK_SPACE)) {
-            for (String subnet : List.of("100", "1ff")) {  // one IPv6 /56 counts as one address
-                flood(400, "2001:db8:0:" + subnet + "::1", eve, number -> "MKCOL /dav/eve/q" + subnet + number, "");
+    void the_slow_uploads_of_colleagues_hold_up_no_save() throws IOException {
+        for (int person = 0; person < 4; person++) {
+            String credential = newColleague("filmer" + person) + "\r\nExpect: 100-continue";
+            for (int film = 0; film < 6; film++) {
+                flood.add(send(OFFICE, credential, "PUT /dav/filmer" + person + "/" + film, 50_000_000, ""));
             }
-            await().atMost(Duration.ofSeconds(45)).until(this::hasAnyAnswer);  // before the waits for the lock end
+        }
+        assertThat(statuses()).containsOnly(100);
 
-            signInListAndUpload(HOME);
+        ada.put(FILES + "ada/letter", new byte[30_000], FROM, OFFICE).is(201);
+        ada.put(FILES + "ada/slides", new byte[3_000_000], FROM, OFFICE).is(201);
+
+        assertThat(gate("running", "transfer")).as("no upload has had to give way").isGreaterThanOrEqualTo(24);
+    }
+
+    @Test
+    void all_of_450_parallel_reads_are_served() throws Exception {
+        ada.put(FILES + "ada/backup", TestFiles.random(300_000)).is(201);
+        String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
+        try (Connection lock = lock("LOCK TABLE directory.entry")) {
+            flood(450, OFFICE, credential, number -> "GET " + FILES + "ada/backup", "");
+            await().until(() -> gate("running", "light") + gate("waiting", "light") == 450);
             lock.rollback();
         }
 
-        assertThat(statuses()).containsOnly(201, 503).filteredOn(status -> status == 201).hasSizeGreaterThan(512);
+        assertThat(TestClient.concurrently(flood.size(), number -> readAnswer(flood.get(number), 300_000)))
+                .containsOnly(200);
     }
 
+    @Test
+    void requests_that_wait_for_changes_hold_no_place() throws IOException {
+        String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
+        String feed = "/api/drive/changes/ada";
+        String route = "GET " + feed + "?wait=30&cursor=" + ada.get(feed).one("Cursor");
+        flood(200, OFFICE, credential, number -> route, "");
+        await().until(() -> TestThreads.in("ChangesHandler.await").size() > gate("places", "light"));
+
+        ada.put(FILES + "ada/news", new byte[1], FROM, OFFICE).is(201);
+
+        assertThat(statuses()).containsOnly(200);
+    }
+
+    @Thorough
     @Test
     void an_address_that_fills_the_buffers_loses_only_its_own_requests() throws IOException {
         try (Socket slowest = send(HOME, "Accept: */*", "PUT /api/drive/chunk", 1, "")) {
@@ -251,27 +220,6 @@ class FairnessIT {
             slowest.getOutputStream().write(1);
             assertThat(status(slowest)).isEqualTo(200);
         }
-    }
-
-    @Test
-    void when_the_heap_is_nearly_full_only_the_busiest_address_loses_its_requests() throws Exception {
-        List<byte[]> ballast = new ArrayList<>();
-        fillHeap(ballast);
-        try (Connection lock = lock("LOCK TABLE directory.dead_properties");
-                Socket other = send(HOME, eve + "\r\nDepth: 0", "PROPFIND /dav/eve/", 0, "")) {
-            flood(40, "192.0.2.7", eve + "\r\nDepth: 0", number -> "PROPFIND /dav/eve/", "");
-            await().pollInterval(Duration.ofSeconds(1)).until(() -> {
-                fillHeap(ballast);  // again, as the objects of earlier tests become garbage
-                return hasAnyAnswer();
-            });
-            ballast.clear();
-            lock.rollback();
-
-            assertThat(status(other)).isEqualTo(207);
-        }
-
-        assertThat(statuses()).contains(503).isSubsetOf(207, 503);
-        signInListAndUpload("192.0.2.7");
     }
 
     @Test
@@ -287,19 +235,31 @@ class FairnessIT {
         assertThat(refusal.header("Retry-After")).isNotEmpty();
     }
 
+    /** Returns the header field of an account that has already sent a request from the office. */
+    private static String newColleague(String name) {
+        String password = TestAccounts.appPassword(TestAccounts.invite(administrator, name));
+        TestClient.of(node).bearer(password).get(FILES + name + "/", FROM, OFFICE).is(200);
+        return "Authorization: Bearer " + password;
+    }
+
+    private static double gate(String figure, String type) {
+        return TestClient.of(node).metric("apidrive_gate_" + figure + "{class=\"" + type + "\"}");
+    }
+
+    private static int readAnswer(Socket socket, int bytes) {
+        try {
+            int status = status(socket);
+            socket.getInputStream().skipNBytes(status == 200 ? bytes : 0);
+            return status;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static void signInListAndUpload(String address) {
         TestClient.of(node).with(FROM, address).ok("POST", "/api/drive/jwt", "Name", "ada", "Password", PASSWORD);
         ada.get(FILES + "ada/", FROM, address).is(200);
         assertThat(ada.put(FILES + "ada/small", new byte[4_096], FROM, address).status()).isIn(200, 201);
-    }
-
-    /** Leaves 15 percent free. */
-    private static void fillHeap(List<byte[]> ballast) {
-        System.gc();
-        Runtime java = Runtime.getRuntime();
-        long bytes = java.maxMemory() * 85 / 100 - (java.totalMemory() - java.freeMemory());
-        LongStream.range(0, bytes / 10_000).forEach(number -> ballast.add(new byte[10_000]));
-        System.gc();
     }
 
     private static Connection lock(String sql) throws SQLException {

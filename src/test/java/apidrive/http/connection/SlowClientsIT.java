@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
 import apidrive.testing.TestClient;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,10 @@ class SlowClientsIT {
     private static final String OBJECT = "/api/drive/object";
     private static final String EXPECT = "Expect: 100-continue";
     private static final int LARGE_BYTES = 12 << 20;  // more than the buffers of a socket
+    private static final String ALL_HEAP = "1TiB";  // a cache that leaves the gate its fewest places
+    private static final int TRANSFERS = 20;
+    private static final int UPLOAD_BYTES = 300_000;
+    private static final String RUNNING = "apidrive_gate_running{class=\"transfer\"}";
 
     private static TestNode node;
     private static TestNode impatient;
@@ -34,8 +39,8 @@ class SlowClientsIT {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("uploads", "4", "trusted-proxies", "127.0.0.1"));
-        impatient = TestNode.start(Map.of("transfer-pause", "PT2S", "downloads", "1"));
+        node = TestNode.start(Map.of("cache-bytes", ALL_HEAP, "trusted-proxies", "127.0.0.1"));
+        impatient = TestNode.start(Map.of("transfer-pause", "PT2S"));
     }
 
     @AfterAll
@@ -70,19 +75,20 @@ class SlowClientsIT {
         Socket paused = send(impatient, "GET " + path);
         assertThat(header(paused)).startsWith("HTTP/1.1 200");
 
-        assertThat(web.get(path, "Range", "bytes=0-0").status()).isEqualTo(206);
+        Awaitility.await().until(() -> web.metric(RUNNING) == 0);
         assertThat(paused.getInputStream().readAllBytes().length).isLessThan(LARGE_BYTES);
     }
 
     @Test
     void only_the_slowest_upload_gives_way_to_a_waiting_one() throws IOException {
-        Socket slowest = startUpload("192.0.2.1");
-        List<Socket> paused = List.of(startUpload("192.0.2.2"), startUpload("192.0.2.3"), startUpload("192.0.2.4"));
+        List<Socket> uploads = takeAllTransfers(node);
+        Socket slowest = uploads.get(0);
+        List<Socket> paused = uploads.subList(1, TRANSFERS);
         for (Socket socket : paused) {
-            socket.getOutputStream().write(new byte[9_999]);
+            socket.getOutputStream().write(new byte[UPLOAD_BYTES - 1]);
         }
 
-        assertThat(TestClient.of(node).put(OBJECT, new byte[1]).status()).isEqualTo(201);
+        assertThat(TestClient.of(node).put(OBJECT, new byte[UPLOAD_BYTES]).status()).isEqualTo(201);
 
         assertThat(header(slowest)).startsWith("HTTP/1.1 408");
         for (Socket socket : paused) {
@@ -92,8 +98,28 @@ class SlowClientsIT {
     }
 
     @Test
+    void while_all_transfers_are_taken_small_files_pass_and_large_ones_get_their_protocols_503() throws IOException {
+        try (TestNode full = TestNode.start(
+                Map.of("cache-bytes", ALL_HEAP, "transfer-wait", "PT0S", "trusted-proxies", "127.0.0.1"))) {
+            TestClient web = TestClient.of(full);
+            String large = OBJECT + "/" + web.put(OBJECT, new byte[UPLOAD_BYTES]).document().text("Root").get();
+            Awaitility.await().until(() -> web.metric(RUNNING) == 0);
+            for (Socket socket : takeAllTransfers(full)) {
+                socket.getOutputStream().write(new byte[UPLOAD_BYTES - 1]);
+            }
+
+            web.put(OBJECT, new byte[30_000]).is(201);
+            web.get(large, "Range", "bytes=0-29999").is(206);
+            assertThat(web.get(large).problem()).isEqualTo("busy");
+            assertThat(web.put("/s3/bucket/a", new byte[UPLOAD_BYTES]).is(503).text()).contains("<Error>");
+            assertThat(web.put("/dtfc/a", new byte[UPLOAD_BYTES]).is(503).header("Retry-After")).isEqualTo("120");
+            disconnect();
+        }
+    }
+
+    @Test
     void uploads_over_the_limit_wait_for_their_turn() throws IOException {
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < 3 * TRANSFERS; i++) {
             send(node, "PUT " + OBJECT, "Content-Length: 1").getOutputStream().write(i);
         }
 
@@ -163,12 +189,15 @@ class SlowClientsIT {
         }
     }
 
-    /** Returns when the upload has one of the places. */
-    private Socket startUpload(String address) throws IOException {
-        Socket socket = send(node, "PUT /api/drive/files/public/" + address, "Content-Length: 10000", EXPECT,
-                "X-Forwarded-For: " + address);
-        assertThat(header(socket)).startsWith("HTTP/1.1 100");
-        return socket;
+    /** Returns when uploads from as many addresses have all places for transfers. */
+    private List<Socket> takeAllTransfers(TestNode of) throws IOException {
+        List<Socket> uploads = new ArrayList<>();
+        for (int number = 0; number < TRANSFERS; number++) {
+            uploads.add(send(of, "PUT /api/drive/files/public/" + number, "Content-Length: " + UPLOAD_BYTES, EXPECT,
+                    "X-Forwarded-For: 192.0.2." + number));
+            assertThat(header(uploads.get(number))).startsWith("HTTP/1.1 100");
+        }
+        return uploads;
     }
 
     private Socket send(TestNode to, String route, String... fields) throws IOException {

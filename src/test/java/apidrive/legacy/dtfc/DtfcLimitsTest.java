@@ -98,7 +98,7 @@ class DtfcLimitsTest {
 
     @Test
     void size_rate_and_capacity_limits_return_errors() {
-        try (TestNode node = TestNode.start(Map.of("object-bytes", "100KiB", "rate-chunks", "10", "uploads", "1"))) {
+        try (TestNode node = TestNode.start(Map.of("object-bytes", "100KiB", "rate-chunks", "10"))) {
             TestClient web = TestClient.of(node);
             Reply large = web.put("/large.bin", random(102_401));
             assertThat(large.status()).isEqualTo(413);
@@ -114,21 +114,6 @@ class DtfcLimitsTest {
             assertThat(refused.status()).isEqualTo(507);
             assertThat(refused.text()).isEqualTo("507 No Room.\n");
             assertThat(web.get("/" + Sha512.of(random(500_000))).status()).isEqualTo(404);
-        }
-    }
-
-    @Test
-    void a_busy_node_answers_503_with_retry_after() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("uploads", "1", "transfer-wait", "PT0S"))) {
-            TestClient web = TestClient.of(node);
-            try (Socket slow = open(node, SLOW_PUT)) {
-                assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
-                Awaitility.await().untilAsserted(() ->
-                        assertThat(web.put("/b.txt", bytes("b")).status()).isEqualTo(503));
-                Reply busy = web.put("/b.txt", bytes("b"));
-                assertThat(busy.text()).isEqualTo(BUSY);
-                assertThat(busy.header("Retry-After")).isEqualTo("120");
-            }
         }
     }
 

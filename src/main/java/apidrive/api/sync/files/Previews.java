@@ -24,6 +24,7 @@ import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import apidrive.http.FileUrl;
+import apidrive.http.RequestScope;
 import apidrive.legacy.cloudstrype.Route;
 import apidrive.object.read.OpenObject;
 import com.google.common.primitives.Longs;
@@ -108,7 +109,8 @@ public record Previews(Database database, Drives drives, Thumbnails thumbnails, 
             return Answer.of(304).with("ETag", tag);
         }
         OpenObject object = drives.of(request.tree().caller(), request.http()).open(path, version);
-        Thumbnail thumbnail = thumbnails.of(new OpenFile(version, object), size);
+        Thumbnail thumbnail =
+                thumbnails.of(new OpenFile(version, object), size, RequestScope.admission(request.http()));
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("ETag", tag)
                 .with("X-Content-Type-Options", "nosniff");
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.api.sync.ocs.Ocs;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.directory.search.Condition;
@@ -17,6 +18,7 @@ import apidrive.directory.sync.PersonalTree;
 import apidrive.directory.sync.TreeEntry;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
+import apidrive.http.RequestScope;
 import apidrive.http.route.Route;
 
 /** Finds names for the search field of the apps, which asks each "provider" of the server. Files are the only one. */
@@ -43,6 +45,7 @@ public record SearchField(Database database, Search search) implements SyncRoute
         Map<String, String> query = FileUrl.query(call.http());
         long cursor = SearchBody.count(query.getOrDefault("cursor", "0"));
         long limit = Math.min(MAX_LIMIT, SearchBody.count(query.getOrDefault("limit", "" + MAX_LIMIT)));
+        RequestScope.admission(call.http()).moveTo(RequestClass.HEAVY);
         List<Long> ids = search.find(new TreeQuery(tree.tops(""),
                 Condition.nameMatches(query.getOrDefault("term", "")),
                 List.of(new TreeQuery.Order(Condition.Field.MODIFIED, true)), cursor, limit));

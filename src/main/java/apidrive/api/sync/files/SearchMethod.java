@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.gate.RequestClass;
 import apidrive.directory.search.Search;
 import apidrive.directory.search.TreeQuery;
 import apidrive.directory.sync.PersonalTree;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 
 /** SEARCH (RFC 5323), with which the phones fill their gallery, and find recent files, names and ids. Thread-safe. */
 public record SearchMethod(Search search, Listings listings) {
@@ -21,8 +23,9 @@ public record SearchMethod(Search search, Listings listings) {
         boolean isPage = "true".equals(request.http().getHeader(PAGINATE));
         long skipped = isPage ? header(request, "-Offset").orElse(0L) : 0;
         long count = isPage ? header(request, "-Count").orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
-        List<Long> ids = search.find(new TreeQuery(tree.tops(body.scope()), body.condition(), body.order(),
-                body.offset() + skipped, Math.max(0, Math.min(count, body.limit() - skipped))));
+        TreeQuery query = new TreeQuery(tree.tops(body.scope()), body.condition(), body.order(),
+                body.offset() + skipped, Math.max(0, Math.min(count, body.limit() - skipped)));
+        List<Long> ids = RequestScope.admission(request.http()).runAs(RequestClass.HEAVY, () -> search.find(query));
         Answer answer = listings.answer(request, wanted, visitor -> tree.forEachById(ids, visitor));
         return isPage ? answer.with(PAGINATE, "true") : answer;
     }

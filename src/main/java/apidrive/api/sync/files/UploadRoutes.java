@@ -26,7 +26,7 @@ import apidrive.api.dav.DavRequest;
 import apidrive.api.dav.PutBody;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
-import apidrive.common.batch.Client;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
@@ -48,7 +48,7 @@ import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.FileUrl;
 import apidrive.http.KnownParameters;
-import apidrive.http.LongPartLists;
+import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Route;
@@ -142,7 +142,7 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
     private Answer list(TreeRequest request, String name) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         Multipart upload = uploads.get(name, request.tree().caller());
-        LongPartLists.admit(uploads.countParts(upload));
+        admitParts(upload, request);
         List<NamedPart> parts = Multistatus.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
         String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
                 + FileUrl.encoded(name) + "/";
@@ -178,8 +178,8 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
                 }
                 ofHeaders.require(current);
             };
-            responder.countDownload();  // the bytes of the parts may be read
-            LongPartLists.admit(uploads.countParts(upload));
+            file.drive().admission().beginTransfer();  // the bytes of the parts may be read
+            admitParts(upload, request);
             Multiparts.WithParts sent = uploads.withParts(upload);
             file.drive().requireWritable(file.path(), sent.size(), condition);
             Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());
@@ -208,7 +208,7 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
             bytes.hasher().add(Digest.begin("SHA-1"));
             byte[] buffer = new byte[Chunk.MAX_BYTES];
             while (bytes.read(buffer) >= 0) {
-                Client.current().ifPresent(Client::shareProcessors);
+                RequestScope.admission(request.http()).requireNotCancelled();
             }
             return Optional.of(bytes.hasher().digest("SHA-1"));
         } catch (ProblemException e) {
@@ -216,6 +216,12 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
                 uploads.abort(sent.upload(), request.tree().caller());
             }
             throw e;
+        }
+    }
+
+    private void admitParts(Multipart upload, TreeRequest request) {
+        if (uploads.countParts(upload) > Multipart.FEW_PARTS) {
+            RequestScope.admission(request.http()).moveTo(RequestClass.HEAVY);
         }
     }
 }

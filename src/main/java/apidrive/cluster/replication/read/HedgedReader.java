@@ -22,7 +22,6 @@ import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
-import apidrive.common.batch.Client;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
 
@@ -99,20 +98,18 @@ public final class HedgedReader {
                 byNode.computeIfAbsent(candidates.get(0), node -> new ArrayList<>()).add(id);
             }
         }
-        Optional<Client> client = Client.current();
         byNode.forEach((node, wanted) -> LocalReplicaStore.batches(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
             CompletableFuture<Map<ChunkId, Replica>> call = fetchFrom(node, batch, true)
                     .exceptionally(failed -> Map.of());
             batch.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)
                     ? CompletableFuture.completedFuture(Optional.of(replicas.get(id)))
-                    : Client.callAs(client, () -> fetch(id)))));
+                    : fetch(id))));
         }));
         return results;
     }
 
     private CompletableFuture<Map<ChunkId, Replica>> fetchFrom(NodeId node, List<ChunkId> ids, boolean forClient) {
-        return CompletableFuture.supplyAsync(
-                        Client.forCurrent(() -> peers.replicaStore(node).fetchAsync(ids, forClient)), executor)
+        return CompletableFuture.supplyAsync(() -> peers.replicaStore(node).fetchAsync(ids, forClient), executor)
                 .thenCompose(Function.identity());
     }
 
@@ -163,7 +160,6 @@ public final class HedgedReader {
         private final List<NodeId> candidates;
         private final boolean forClient;
         private final CompletableFuture<Optional<Replica>> result;
-        private final Optional<Client> client = Client.current();
         private boolean includesOthers;
         private int requested;
         private int answered;
@@ -199,7 +195,7 @@ public final class HedgedReader {
                 turn = requested;
             }
             hedgeTimer.execute(() -> hedge(turn));
-            Client.callAs(client, () -> fetchFrom(node, List.of(id), forClient)).whenComplete(this::onAnswer);
+            fetchFrom(node, List.of(id), forClient).whenComplete(this::onAnswer);
         }
 
         /** Asks the next candidate as well if the last one has not answered yet. */

@@ -7,27 +7,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
-import apidrive.common.batch.RoundRobinQueue;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.NodeId;
 
 /**
  * Sends new chunks to other nodes. Chunks that arrive while a call to their node is running share the next call.
  * Chunks that no client is waiting for are held back briefly to form a batch. Each node's queue is bounded, so that a
- * slow node does not delay the others. The addresses of clients take turns in it, because a client that asks for one
- * acknowledgement can send faster than its copies leave.
+ * slow node does not delay the others.
  */
 final class PeerBatcher {
     private static final int MAX_IN_FLIGHT = 2;  // calls to one node: one is sent while the other is being committed
     private static final int MIN_BATCH = 4;  // the overhead of a call and its transaction equals several chunks
-    private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB, and 16 MiB in reserve
+    private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private record QueuedCopy(Replica replica, CompletableFuture<Optional<Problem>> result) {
@@ -48,10 +48,10 @@ final class PeerBatcher {
     /**
      * Sends a chunk. The result is empty once the copy is durable, or holds the reason if the node refused it; the
      * future fails if the call fails. Unless {@code isAwaited}, the chunk may wait for
-     * {@link ReplicatedWriter#LINGER}. {@code client} is the address of its sender.
+     * {@link ReplicatedWriter#LINGER}.
      */
-    CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, String client, boolean isAwaited) {
-        return queues.computeIfAbsent(node, PeerQueue::new).send(replica, client, isAwaited);
+    CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, boolean isAwaited) {
+        return queues.computeIfAbsent(node, PeerQueue::new).send(replica, isAwaited);
     }
 
     /** Sends the chunks queued for {@code node} without further delay, because a client is now waiting for them. */
@@ -66,7 +66,7 @@ final class PeerBatcher {
 
     private final class PeerQueue {
         private final NodeId node;
-        private final RoundRobinQueue<QueuedCopy> queue = new RoundRobinQueue<>(MAX_WAITING);
+        private final Queue<QueuedCopy> queue = new LinkedBlockingQueue<>(MAX_WAITING);
         private int inFlight;
         private boolean isAwaited;  // whether a client waits for a chunk in the queue
         private boolean isTimerSet;
@@ -75,11 +75,11 @@ final class PeerBatcher {
             this.node = node;
         }
 
-        private CompletableFuture<Optional<Problem>> send(Replica replica, String client, boolean awaited) {
+        private CompletableFuture<Optional<Problem>> send(Replica replica, boolean awaited) {
             QueuedCopy copy = new QueuedCopy(replica, new CompletableFuture<>());
             boolean needsTimer;
             synchronized (this) {
-                if (!queue.offer(client, copy)) {
+                if (!queue.offer(copy)) {
                     return CompletableFuture.failedFuture(
                             BUSY.because("too many chunks wait for server " + node, RETRY));
                 }

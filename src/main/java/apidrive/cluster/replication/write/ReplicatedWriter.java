@@ -24,7 +24,6 @@ import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStores;
-import apidrive.common.batch.Client;
 import apidrive.common.job.Job;
 import apidrive.common.owner.Owner;
 import apidrive.common.placement.Placement;
@@ -51,10 +50,9 @@ public final class ReplicatedWriter {
     /**
      * The state of one write.
      *
-     * @param client   the address of its sender
      * @param deferred the targets outside of the quorum, whose copies may wait
      */
-    private record Write(PendingWrite request, String client, List<NodeId> deferred, WriteQuorum quorum,
+    private record Write(PendingWrite request, List<NodeId> deferred, WriteQuorum quorum,
             WriteHints hints) {
     }
 
@@ -156,7 +154,7 @@ public final class ReplicatedWriter {
         }
         List<NodeId> preferred = selfFirst(targets);
         NodeId hintNode = preferred.isEmpty() ? self : preferred.get(0);
-        Write write = new Write(request, Client.currentAddress(), preferred.stream().skip(required).toList(),
+        Write write = new Write(request, preferred.stream().skip(required).toList(),
                 new WriteQuorum(required, targets, fallbacks),
                 new WriteHints(request.chunk().id(), replicas, hintNode, hintAcks));
         targets.forEach(node -> sendCopy(write, node));
@@ -233,7 +231,7 @@ public final class ReplicatedWriter {
             if (node.equals(network.self())) {
                 return local.store(replica.toPut(lease, clock.instant())).thenApply(PutResult::refusal);
             }
-            return batcher.send(node, replica.within(network), write.client(), isAwaited);
+            return batcher.send(node, replica.within(network), isAwaited);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

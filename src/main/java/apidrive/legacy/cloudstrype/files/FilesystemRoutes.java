@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
@@ -19,17 +19,12 @@ import apidrive.legacy.cloudstrype.InvalidField;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The filesystem service: the hierarchy, and the metadata and bytes of files by id. */
-record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers, Bulkhead trees) {
-    private static final int MAX_TREES = 4;  // answers of several levels at a time; each can need 15 MB
+record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
     private static final int MAX_LEVELS = 101;  // more than any path has
     private static final String INFO = "/api/filesystem/info";
     private static final String ID = "/([^/]+)";
     /** The first generation's {@code fs} command says {@code file} instead of {@code data}. */
     private static final String DATA = "/api/filesystem/(?:data|file)";
-
-    FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
-        this(parts, locator, transfers, new Bulkhead("lists of several levels", MAX_TREES));
-    }
 
     List<Route> routes() {
         return List.of(
@@ -54,7 +49,7 @@ record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers, 
         if (levels <= 1) {
             return call.ok(tree(call, top, levels, PageLimit.STREAMED));
         }
-        RequestScope.hold(trees);
+        RequestScope.admission(call.request()).moveTo(RequestClass.HEAVY);  // the levels can need 15 MB
         PageLimit limit = new PageLimit(PageLimit.STREAMED.items(), PageLimit.STREAMED.bytes() / levels);
         return call.ok(tree(call, top, levels, limit));
     }

@@ -30,8 +30,6 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.write.WriteConcern;
-import apidrive.common.batch.Client;
-import apidrive.common.batch.FixedClient;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
@@ -48,7 +46,6 @@ class HedgedReaderTest {
     private final Deque<Runnable> hedges = new ArrayDeque<>();
     private final List<NodeId> called = new ArrayList<>();
     private final Set<NodeId> nodesWithChunk = new TreeSet<>();
-    private final Set<String> clients = new TreeSet<>();
     private final Set<NodeId> broken = new TreeSet<>();
     private final SmallNetwork network = new SmallNetwork();
     private final List<NodeId> ranking = network.ranking();
@@ -85,17 +82,6 @@ class HedgedReaderTest {
         assertThat(found).isCompletedWithValueMatching(replica -> replica.get().chunk() == CHUNK);
         assertThat(called).hasSize(5).startsWith(called.get(0)).endsWith(ranking.get(3), ranking.get(4));
         assertThat(called.subList(0, 3)).containsExactlyInAnyOrderElementsOf(ranking.subList(0, 3));
-    }
-
-    @Test
-    void all_calls_of_a_search_count_against_its_client() {
-        List<ChunkId> unknown = List.of(CHUNK.id(), Chunk.of(new byte[1]).id());
-
-        new FixedClient("127.0.0.2", "").serve(() -> reader.fetch(unknown));
-        runCalls();
-
-        assertThat(called).hasSizeGreaterThan(2 * ranking.size());
-        assertThat(clients).containsExactly("127.0.0.2");
     }
 
     @Test
@@ -218,7 +204,6 @@ class HedgedReaderTest {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             called.add(node);
-            clients.add(Client.currentAddress());
             if (broken.contains(node)) {
                 throw Problem.PEER_FAILED.because("broken");
             }

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 class PeerBatcherTest {
     private static final NodeId NEAR = new NodeId(new UUID(1, 1));
     private static final NodeId FAR = new NodeId(new UUID(2, 2));
-    private static final String CLIENT = "127.0.0.1";
     private static final int MAX_IN_FLIGHT = 2;
     private static final int WAITING = 1_024;
 
@@ -37,8 +36,8 @@ class PeerBatcherTest {
 
     @Test
     void sends_an_urgent_chunk_at_once_and_returns_the_result() {
-        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), CLIENT, true);
-        CompletableFuture<Optional<Problem>> refused = batcher.send(FAR, replica(1), CLIENT, true);
+        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), true);
+        CompletableFuture<Optional<Problem>> refused = batcher.send(FAR, replica(1), true);
         runCalls();
 
         assertThat(result).isCompletedWithValue(Optional.empty());
@@ -49,7 +48,7 @@ class PeerBatcherTest {
     void batches_chunks_while_two_calls_are_in_flight() {
         List<CompletableFuture<Optional<Problem>>> results = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            results.add(batcher.send(NEAR, replica(i), CLIENT, true));
+            results.add(batcher.send(NEAR, replica(i), true));
         }
         assertThat(workers).as("one travels while the other is committed").hasSize(MAX_IN_FLIGHT);
         assertThat(batcher.waiting()).isEqualTo(200);
@@ -62,13 +61,13 @@ class PeerBatcherTest {
 
     @Test
     void sends_background_copies_along_with_urgent_ones() {
-        CompletableFuture<Optional<Problem>> background = batcher.send(NEAR, replica(0), CLIENT, false);
-        batcher.send(FAR, replica(0), CLIENT, true);
+        CompletableFuture<Optional<Problem>> background = batcher.send(NEAR, replica(0), false);
+        batcher.send(FAR, replica(0), true);
         runCalls();
         assertThat(background).isNotDone();
         assertThat(batcher.waiting()).isEqualTo(1);
 
-        batcher.send(NEAR, replica(2), CLIENT, true);
+        batcher.send(NEAR, replica(2), true);
         runCalls();
         assertThat(background).isCompletedWithValue(Optional.empty());
         assertThat(batchSizes).containsExactly(1, 2);
@@ -76,22 +75,22 @@ class PeerBatcherTest {
 
     @Test
     void sends_background_copies_alone_after_a_delay() {
-        CompletableFuture<Optional<Problem>> first = batcher.send(NEAR, replica(0), CLIENT, false);
-        batcher.send(NEAR, replica(2), CLIENT, false);
+        CompletableFuture<Optional<Problem>> first = batcher.send(NEAR, replica(0), false);
+        batcher.send(NEAR, replica(2), false);
         assertThat(timers).as("one for both").hasSize(1);
         timers.remove().run();
         runCalls();
         assertThat(first).isCompletedWithValue(Optional.empty());
         assertThat(batchSizes).containsExactly(2);
 
-        batcher.send(NEAR, replica(4), CLIENT, false);
+        batcher.send(NEAR, replica(4), false);
         assertThat(timers).as("one for those that come after").hasSize(1);
     }
 
     @Test
     void sends_background_copies_once_four_are_waiting() {
         for (int i = 0; i < 4; i++) {
-            batcher.send(NEAR, replica(i), CLIENT, false);
+            batcher.send(NEAR, replica(i), false);
         }
         runCalls();
 
@@ -100,9 +99,9 @@ class PeerBatcherTest {
 
     @Test
     void a_finished_call_does_not_flush_background_copies() {
-        batcher.send(NEAR, replica(0), CLIENT, true);
+        batcher.send(NEAR, replica(0), true);
         Runnable call = workers.remove();
-        whileCalled = () -> batcher.send(NEAR, replica(2), CLIENT, false);
+        whileCalled = () -> batcher.send(NEAR, replica(2), false);
         call.run();
         runCalls();
         assertThat(batchSizes).containsExactly(1);
@@ -114,7 +113,7 @@ class PeerBatcherTest {
 
     @Test
     void sends_a_background_copy_once_it_becomes_urgent() {
-        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), CLIENT, false);
+        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), false);
         batcher.flush(FAR);
         runCalls();
         assertThat(result).isNotDone();
@@ -127,35 +126,22 @@ class PeerBatcherTest {
     @Test
     void a_full_queue_for_one_peer_does_not_affect_others() {
         for (int i = 0; i < WAITING; i++) {
-            assertThat(batcher.send(NEAR, replica(i), CLIENT, true)).isNotDone();
+            assertThat(batcher.send(NEAR, replica(i), true)).isNotDone();
         }
 
-        assertThat(batcher.send(NEAR, replica(0), CLIENT, true)).isCompletedExceptionally();
-        assertThat(batcher.send(FAR, replica(0), CLIENT, true)).isNotDone();
-    }
-
-    @Test
-    void another_client_enters_a_full_queue_and_shares_the_next_call() {
-        for (int i = 0; i < 2 * WAITING; i++) {
-            batcher.send(NEAR, replica(i), CLIENT, false);
-        }
-
-        CompletableFuture<Integer> calls =
-                batcher.send(NEAR, replica(0), "127.0.0.2", true).thenApply(stored -> batchSizes.size());
-        runCalls();
-
-        assertThat(calls).isCompletedWithValue(1);
+        assertThat(batcher.send(NEAR, replica(0), true)).isCompletedExceptionally();
+        assertThat(batcher.send(FAR, replica(0), true)).isNotDone();
     }
 
     @Test
     void a_failed_call_fails_only_its_own_batch() {
         isBroken = true;
-        CompletableFuture<Optional<Problem>> lost = batcher.send(NEAR, replica(0), CLIENT, true);
+        CompletableFuture<Optional<Problem>> lost = batcher.send(NEAR, replica(0), true);
         runCalls();
         assertThat(lost).isCompletedExceptionally();
 
         isBroken = false;
-        CompletableFuture<Optional<Problem>> next = batcher.send(NEAR, replica(2), CLIENT, true);
+        CompletableFuture<Optional<Problem>> next = batcher.send(NEAR, replica(2), true);
         runCalls();
         assertThat(next).isCompletedWithValue(Optional.empty());
     }

@@ -8,13 +8,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
+import apidrive.http.Answer;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Route;
 import jakarta.servlet.Filter;
@@ -29,19 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first filter of the node: turns each request into an {@link Exchange}, and enforces the limits on time and
- * memory. The rest of the chain runs after this filter has returned, so it must not be the container's chain.
+ * The first filter of the node: turns each request into an {@link Exchange}, which passes the {@link Gate}.
+ * The rest of the chain runs after this filter has returned, so it must not be the container's chain.
  */
-public final class SlowClientFilter implements Filter {
+public final class GateFilter implements Filter {
     /** The attribute of each request that has reached this filter. */
     public static final String REACHED = "apidrive.reached";
-    /**
-     * The attribute in which a container that limits its parsers passes a {@code BooleanSupplier}. That is called
-     * before the route runs or waits, and returns whether the route may run on the container's thread.
-     */
-    public static final String END_PARSING = Container.END_PARSING;
-    private static final Logger LOG = LoggerFactory.getLogger(SlowClientFilter.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GateFilter.class);
     private static final long STOP_SECONDS = 2;
+    private static final long CHECK_MILLIS = 250;
+    /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */
+    private static final int CONTAINER_THREADS = 64;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> thread(task, "apidrive-request"));
     private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1,
@@ -51,24 +51,24 @@ public final class SlowClientFilter implements Filter {
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Function<HttpServletRequest, Route> rows;
     private final Exchange.Shared shared;
-    private final LoadShedder shedder;
+    private final Evictions evictions;
 
-    /** {@code rows} returns the row that chooses the threads of a request, and must not wait. */
-    public SlowClientFilter(NodeConfig config, ClientAddresses addresses, Function<HttpServletRequest, Route> rows) {
+    /** {@code rows} returns the row of a request, and {@code refusals} an error in its protocol. Neither may wait. */
+    public GateFilter(Gate gate, NodeConfig.Transfers timeouts, ClientAddresses addresses,
+            Function<HttpServletRequest, Route> rows,
+            BiFunction<RuntimeException, HttpServletRequest, Answer> refusals) {
         this.rows = rows;
-        ProcessorUsage usage = ProcessorUsage.ofThisMachine();
-        this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
-                new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory(), usage), discarder,
-                ConcurrentHashMap.newKeySet(),
-                new BufferGrowth(LoadShedder.MAX_IDLE_BYTES / 4, timer, this::enforceLimits));
-        this.shedder = new LoadShedder(shared);
+        long waitingBytes = gate.limits().waitingBytes();
+        this.shared = new Exchange.Shared(timeouts, addresses, gate, refusals, threads,
+                new Semaphore(CONTAINER_THREADS), discarder, ConcurrentHashMap.newKeySet(),
+                new BufferGrowth(waitingBytes / 4, timer, this::enforceLimits));
+        this.evictions = new Evictions(shared.open(), waitingBytes);
     }
 
     @Override
     public void init(FilterConfig config) {
         Container.prepare(config.getServletContext());
-        long millis = FairQueue.CHECK_INTERVAL.toMillis();
-        timer.scheduleWithFixedDelay(this::enforceLimits, millis, millis, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::enforceLimits, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class SlowClientFilter implements Filter {
         received.setAttribute(REACHED, true);
         if (!received.isAsyncSupported()) {
             if (!hasWarned.getAndSet(true)) {
-                LOG.warn("slow clients are not limited: a valve or filter does not support asynchronous requests");
+                LOG.warn("requests are not limited: a valve or filter does not support asynchronous requests");
             }
             chain.doFilter(received, response);
             return;
@@ -114,8 +114,7 @@ public final class SlowClientFilter implements Filter {
     private void enforceLimits() {
         try {
             shared.open().forEach(Exchange::checkTimeouts);
-            shared.workers().evictSlowClients();
-            shedder.check();
+            evictions.check();
         } catch (RuntimeException | Error e) {  // an exception would stop the timer
             LOG.error("checking for slow clients failed", e);
         }
@@ -124,7 +123,7 @@ public final class SlowClientFilter implements Filter {
     private static Thread thread(Runnable task, String name) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
-        thread.setContextClassLoader(SlowClientFilter.class.getClassLoader());
+        thread.setContextClassLoader(GateFilter.class.getClassLoader());
         return thread;
     }
 }
