@@ -12,6 +12,7 @@ import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.DeviceResource;
 import apidrive.api.accounts.EncryptionResource;
 import apidrive.api.accounts.GroupResource;
+import apidrive.api.accounts.KnownBrowsers;
 import apidrive.api.accounts.NewsResource;
 import apidrive.api.accounts.RecentSignInResource;
 import apidrive.api.accounts.ReviewResource;
@@ -72,7 +73,9 @@ import apidrive.directory.s3.Multiparts;
 import apidrive.directory.search.Search;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.PasswordThrottle;
 import apidrive.directory.share.LinkOwners;
+import apidrive.directory.share.Links;
 import apidrive.directory.share.OldLinks;
 import apidrive.directory.share.Recipients;
 import apidrive.directory.share.ShareUpdates;
@@ -106,6 +109,7 @@ final class AccessModule implements AutoCloseable {
     private final MasterKey masterKey;
     private final JwtSigner jwts;
     private final Authenticator authenticator;
+    private final PasswordThrottle guesses;
     private final Grants grants;
     private final Search search;
     private final LdapSignIn ldap;
@@ -120,16 +124,21 @@ final class AccessModule implements AutoCloseable {
         this.masterKey = context.directory().masterKey();
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
+        this.guesses = new PasswordThrottle(directory, clock);
         this.ldap = new LdapSignIn(directory, new Providers(directory, masterKey), clock);
         this.search = new Search(directory, policies(), blocks::isBlocked);
         this.mailer = config.access().smtp().map(smtp -> new Mailer(smtp, new MailStatus(directory)));
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
-        this.authenticator = new Authenticator(identities, policies(), new LoginThrottle(directory, clock),
-                addresses, context.directory().connection(), new NodeSessions(context.database()));
+        this.authenticator = new Authenticator(identities, policies(), addresses, context.directory().connection(),
+                new NodeSessions(context.database()));
     }
 
     Shares shares(Directory directory, Database database) {
         return new Shares(directory, database, masterKey);
+    }
+
+    Links links(Database database) {
+        return new Links(database, guesses);
     }
 
     DirectoryPolicy storedPolicy() {
@@ -171,7 +180,7 @@ final class AccessModule implements AutoCloseable {
     }
 
     private Passwords passwords(Database database) {
-        return new Passwords(database, clock, ldap, secondFactors(database));
+        return new Passwords(database, clock, ldap, secondFactors(database), guesses);
     }
 
     private SecondFactors secondFactors(Database database) {
@@ -194,7 +203,8 @@ final class AccessModule implements AutoCloseable {
                 new Providers(database, masterKey), secondFactors(database)));
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,
-                        new AccessTokens(jwts, sessions), passwordMail(database)),
+                        new AccessTokens(jwts, sessions), passwordMail(database),
+                        new KnownBrowsers(authenticator, masterKey.keys("known browsers"))),
                 new SecondFactorResource(authenticator, sessions, passwords, secondFactors(database),
                         config.publicUrl()),
                 new SecondFactorAdminResource(database, secondFactors(database)),
@@ -219,7 +229,7 @@ final class AccessModule implements AutoCloseable {
                 new AcceptedBucketResource(authenticator, new AcceptedBuckets(database)),
                 new FavouritesResource(authenticator, new Favourites(database)),
                 policy.resource(),
-                new LdapResource(new LdapSetup(database, new Providers(database, masterKey), clock)),
+                new LdapResource(new LdapSetup(database, new Providers(database, masterKey), guesses, clock)),
                 new AccountAdminResource(accounts, new AccountLock(database), new Members(database), passwords, spaces,
                         policy.stored(), passwordMail(database)));
     }

@@ -79,7 +79,6 @@ import apidrive.directory.search.index.ReindexJob;
 import apidrive.directory.search.index.TextIndex;
 import apidrive.directory.search.index.TextSpacesJob;
 import apidrive.directory.share.EndedSharesJob;
-import apidrive.directory.share.Links;
 import apidrive.directory.share.Shares;
 import apidrive.directory.thumbnail.ThumbnailCleanupJob;
 import apidrive.directory.thumbnail.ThumbnailStore;
@@ -162,7 +161,7 @@ final class DriveModule implements AutoCloseable {
                 new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
         this.handlers = List.of(new FilesHandler(files),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
-                new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
+                new LinkHandler(files, access.links(database), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), parsers, isReady);
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,

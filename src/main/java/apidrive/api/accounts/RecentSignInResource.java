@@ -1,5 +1,7 @@
 package apidrive.api.accounts;
 
+import java.util.Optional;
+
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
@@ -43,7 +45,8 @@ public final class RecentSignInResource {
         Identity person = authenticator.requireSession(request);
         Fields fields = new Fields(body).only("Password", "Code");
         Sessions.Opened proof = passwords.signIn(person.name(), fields.required("Password"), fields.text("Code"),
-                authenticator.device(request, Sessions.Kind.BROWSER));
+                authenticator.device(request, Sessions.Kind.BROWSER),
+                account -> person.account().equals(Optional.of(account.id())));
         recent.renew(person.requireSession(), proof);
     }
 }

@@ -46,9 +46,10 @@ public final class SignInResource {
     private final Credentials credentials;
     private final AccessTokens jwts;
     private final PasswordMail mail;
+    private final KnownBrowsers browsers;
 
     public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, AccessTokens jwts, PasswordMail mail) {
+            Credentials credentials, AccessTokens jwts, PasswordMail mail, KnownBrowsers browsers) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
@@ -56,6 +57,7 @@ public final class SignInResource {
         this.credentials = credentials;
         this.jwts = jwts;
         this.mail = mail;
+        this.browsers = browsers;
     }
 
     /** Returns who is signed in, and what clients may do without signing in. */
@@ -72,7 +74,7 @@ public final class SignInResource {
         Fields fields = new Fields(body);
         Sessions.Device browser = authenticator.device(request, Sessions.Kind.BROWSER);
         return signedIn(fields.flag("StaysSignedIn").orElse(false) ? browser.remembered() : browser, request,
-                device -> open(fields, device));
+                device -> open(fields, device, request));
     }
 
     /** Ends the client's session, or revokes the account token that it sent. */
@@ -100,7 +102,7 @@ public final class SignInResource {
         Fields fields = new Fields(body);
         Sessions.Opened session = fields.text("RefreshToken").map(token -> sessions.refresh(token)
                 .orElseThrow(() -> UNAUTHENTICATED.because("the refresh token is not valid; sign in again")))
-                .orElseGet(() -> open(fields, authenticator.device(request, Sessions.Kind.PROGRAM)));
+                .orElseGet(() -> open(fields, authenticator.device(request, Sessions.Kind.PROGRAM), request));
         JwtSigner.Jwt jwt = jwts.sign(session);
         return new Document().with("AccessToken", jwt.text()).with("ExpiresAt", jwt.expiresAt())
                 .with("RefreshToken", session.secret().text());
@@ -149,8 +151,9 @@ public final class SignInResource {
                 passwords.useLink(fields.required("Token"), fields.required("Password"), fields.text("Code"), device));
     }
 
-    private Sessions.Opened open(Fields fields, Sessions.Device device) {
-        return passwords.signIn(fields.required("Name"), fields.required("Password"), fields.text("Code"), device);
+    private Sessions.Opened open(Fields fields, Sessions.Device device, HttpServletRequest request) {
+        return passwords.signIn(fields.required("Name"), fields.required("Password"), fields.text("Code"), device,
+                account -> browsers.hasSignedIn(request, account));
     }
 
     private Response signedIn(Sessions.Device device, HttpServletRequest request,
@@ -158,7 +161,8 @@ public final class SignInResource {
         Sessions.Opened session = opening.apply(device);
         String secret = session.secret().text();
         return Response.ok(describe(sessions.authenticate(secret), Optional.of(secret), request))
-                .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device)).build();
+                .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
+                .header(HttpHeaders.SET_COOKIE, browsers.cookie(request, session.identity().requireAccount())).build();
     }
 
     private Document describe(Optional<Identity> identity, Optional<String> cookie, HttpServletRequest request) {

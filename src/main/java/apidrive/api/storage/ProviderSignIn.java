@@ -1,14 +1,11 @@
 package apidrive.api.storage;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.policy.DrivePolicy;
@@ -51,27 +48,15 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
      * each call counts against the client. Throws LOCKED_OUT.
      */
     Optional<Provider> firstProvider(String email, HttpServletRequest request) {
-        throttle.count("provider of an e-mail address", authenticator.client(request));
+        throttle.count("look-ups of providers", authenticator.client(request));
         return accounts.firstSignInKind(email).flatMap(kind ->
                 clouds.providers().stream().filter(provider -> provider.kind().text().equals(kind)).findFirst());
     }
 
-    /** Counts failed codes, because each occupies one of the few places for sign-ins. Throws LOCKED_OUT. */
+    /** Counts codes, because each occupies one of the few places for sign-ins. Throws LOCKED_OUT. */
     private Grant redeem(PendingSignIn pending, String code, HttpServletRequest request) {
-        String client = authenticator.client(request);
-        AtomicReference<ProblemException> failure = new AtomicReference<>();
-        // The target names the client. With one target for all clients, strangers could lock everybody out.
-        return throttle.attempt("provider codes of " + client, client, () -> {
-            try {
-                return Optional.of(clouds.redeem(pending.authorization(), code));
-            } catch (ProblemException e) {
-                if (e.problem() == BUSY) {
-                    throw e;
-                }
-                failure.set(e);
-                return Optional.<Grant>empty();
-            }
-        }).orElseThrow(failure::get);
+        throttle.count("sign-ins at providers", authenticator.client(request));
+        return clouds.redeem(pending.authorization(), code);
     }
 
     private Sessions.Opened register(Grant grant, Sessions.Device device) {

@@ -43,9 +43,6 @@ public final class Audit {
             SELECT GREATEST(? - count(*), ? - count(*) FILTER (WHERE action = ?)) FROM directory.audit
              WHERE actor = ? AND at > now() - interval '1 day' AND outcome = ? AND starts_with(action, 'sign-') = ?
                AND (? OR EXISTS (SELECT FROM directory.account WHERE account = ?::uuid AND NOT is_administrator))""";
-    private static final String RECENT_SIGN_IN = """
-            SELECT FROM directory.audit WHERE actor = ? AND at > now() - interval '90 days'
-               AND client = ?::cidr AND action IN ('sign-in', 'set-password') AND outcome = ? LIMIT 1""";
     private static final String RECENT_DELETION = """
             SELECT FROM directory.audit
              WHERE action = '%s' AND subject = ? AND at > now() - interval '30 days'""".formatted(DELETE_ACCOUNT);
@@ -156,11 +153,6 @@ public final class Audit {
     public static void add(Connection connection, Actor actor, String action, String subject, String outcome)
             throws SQLException {
         add(connection, actor, action, subject, outcome, null);
-    }
-
-    /** Whether an account has signed in, or set its password, from this address in the last 90 days. */
-    static boolean hasSignedIn(Database database, String account, String client) {
-        return database.first(RECENT_SIGN_IN, row -> true, account, client, DONE).isPresent();
     }
 
     /** Whether an account with this name was deleted in the last 30 days. */

@@ -3,14 +3,15 @@ package apidrive.directory.account;
 import java.text.Normalizer;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.secret.Argon2Hash;
+import apidrive.directory.secret.PasswordThrottle;
 
 /** The only place that verifies a typed password: against its stored hash, or else at the source. Thread-safe. */
-record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource source) {
+record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSource source) {
     /** The most characters that a password has. */
     static final int MAX_LENGTH = 256;
     private static final int MAX_DECOMPOSED = 4 * MAX_LENGTH;  // a letter has at most three accents
@@ -27,14 +28,17 @@ record PasswordCheck(Database database, LoginThrottle throttle, PasswordSource s
 
     /**
      * Returns the account with this name or e-mail address; empty if there is none, if it is disabled, or if the
-     * password is wrong. Throws LOCKED_OUT after too many wrong passwords.
+     * password is wrong. Waits and throws like {@link PasswordThrottle#attempt}.
+     *
+     * @param hasSignedIn whether the client has signed in to an account before. Such clients are a target of their
+     *                    own, so they never wait for the guesses of others
      */
-    Optional<Verified> verify(String typedName, String password, String client) {
+    Optional<Verified> verify(String typedName, String password, String client, Predicate<Account> hasSignedIn) {
         Accounts accounts = new Accounts(database);
         Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
-        BooleanSupplier isKnownAddress = () -> account.isPresent() && Audit.hasSignedIn(database, name, client);
-        return throttle.attempt("account " + name, client, isKnownAddress, () -> {
+        String target = (account.filter(hasSignedIn).isPresent() ? "browsers of " : "account ") + name;
+        return throttle.attempt(target, client, () -> {
             Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
                     ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
             if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {

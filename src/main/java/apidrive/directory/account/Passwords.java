@@ -18,10 +18,11 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.secret.CommonPasswords;
+import apidrive.directory.secret.PasswordThrottle;
 
 /**
- * Signs people in, and sets their passwords. Methods throw LOCKED_OUT after too many wrong passwords, and MALFORMED if
- * a new password does not have 10 to 256 characters, or is a common one. Thread-safe.
+ * Signs people in, and sets their passwords. Each check of a password passes the {@link PasswordThrottle}. Methods
+ * throw MALFORMED if a new password does not have 10 to 256 characters, or is a common one. Thread-safe.
  */
 public final class Passwords {
     private static final int MIN_LENGTH = 10;
@@ -43,10 +44,11 @@ public final class Passwords {
     private final InstantSource clock;
 
     /** {@code source} verifies the passwords that are not stored here. */
-    public Passwords(Database database, InstantSource clock, PasswordSource source, SecondFactors factors) {
+    public Passwords(Database database, InstantSource clock, PasswordSource source, SecondFactors factors,
+            PasswordThrottle guesses) {
         this.database = database;
         this.throttle = new LoginThrottle(database, clock);
-        this.check = new PasswordCheck(database, throttle, source);
+        this.check = new PasswordCheck(database, guesses, source);
         this.factors = factors;
         this.links = new PasswordLinks(database, clock);
         this.clock = clock;
@@ -56,9 +58,13 @@ public final class Passwords {
      * Opens a session with the name or e-mail address of an account. Throws UNAUTHENTICATED, in the same way whether
      * the name or the password is wrong. Then throws SECOND_FACTOR if the account has one, and {@code code} is missing
      * or wrong.
+     *
+     * @param hasSignedIn whether the client has proved that it has signed in to an account before
      */
-    public Sessions.Opened signIn(String typedName, String password, Optional<String> code, Sessions.Device device) {
-        return check.verify(typedName, password, device.client()).flatMap(verified -> open(verified, code, device))
+    public Sessions.Opened signIn(String typedName, String password, Optional<String> code, Sessions.Device device,
+            Predicate<Account> hasSignedIn) {
+        return check.verify(typedName, password, device.client(), hasSignedIn)
+                .flatMap(verified -> open(verified, code, device))
                 .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
     }
 
@@ -84,10 +90,10 @@ public final class Passwords {
         });
     }
 
-    /** Creates an account, and opens a session. An address can do this five times in 15 minutes. Throws NAME_TAKEN. */
+    /** Creates an account, and opens a session. Throws NAME_TAKEN, and like {@link LoginThrottle#count}. */
     public Sessions.Opened register(Accounts.Draft draft, String password, Sessions.Device device) {
         requireStrong(password, draft.name(), draft.displayName().orElse(""));
-        throttle.countRegistration(device.client());
+        throttle.count("registrations", device.client());
         String hash = hash(password);
         return database.inTransaction(connection ->
                 open(connection, Accounts.register(connection, draft, device.client()), hash, device));
@@ -102,7 +108,7 @@ public final class Passwords {
 
     /** Throws FORBIDDEN unless this is the password of the client's account. */
     public void confirm(Identity identity, String password, String client) {
-        if (check.verify(identity.name(), password, client)
+        if (check.verify(identity.name(), password, client, account -> identity.session().isPresent())
                 .filter(verified -> identity.account().equals(Optional.of(verified.account().id()))).isEmpty()) {
             throw FORBIDDEN.because("the current password is wrong");
         }

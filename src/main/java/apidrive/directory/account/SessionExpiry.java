@@ -7,7 +7,7 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.directory.origin.Origins;
 
-/** Deletes expired credentials, sessions and lock-outs, and after a year audit rows, origins and wipes. */
+/** Deletes expired credentials, sessions and counts of attempts, and after a year audit rows, origins and wipes. */
 public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
@@ -26,7 +26,7 @@ public final class SessionExpiry implements Job {
 
     @Override
     public String description() {
-        return "Deletes tokens, sessions and lock-outs that have ended, and audit rows after a year";
+        return "Deletes tokens, sessions and counts of attempts that have ended, and audit rows after a year";
     }
 
     @Override

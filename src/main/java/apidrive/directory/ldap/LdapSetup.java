@@ -20,13 +20,13 @@ import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.account.Audit;
-import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.provider.CheckStep;
 import apidrive.directory.provider.GroupRules;
 import apidrive.directory.provider.Person;
 import apidrive.directory.provider.Provider;
 import apidrive.directory.provider.ProviderLinks;
 import apidrive.directory.provider.Providers;
+import apidrive.directory.secret.PasswordThrottle;
 
 /** Lets administrators test and store the settings for LDAP. Methods throw MALFORMED and BUSY. Thread-safe. */
 public final class LdapSetup {
@@ -38,13 +38,13 @@ public final class LdapSetup {
     private final Bulkhead bulkhead = new Bulkhead(1, 1, "another test is running", Duration.ofSeconds(5));
     private final Database database;
     private final Providers providers;
-    private final LoginThrottle throttle;
+    private final PasswordThrottle throttle;
     private final InstantSource clock;
 
-    public LdapSetup(Database database, Providers providers, InstantSource clock) {
+    public LdapSetup(Database database, Providers providers, PasswordThrottle throttle, InstantSource clock) {
         this.database = database;
         this.providers = providers;
-        this.throttle = new LoginThrottle(database, clock);
+        this.throttle = throttle;
         this.clock = clock;
     }
 

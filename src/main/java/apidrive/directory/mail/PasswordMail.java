@@ -1,7 +1,6 @@
 package apidrive.directory.mail;
 
 import static apidrive.common.problem.Problem.BUSY;
-import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_READY;
 
 import java.net.URI;
@@ -51,8 +50,7 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
 
     /**
      * Sends a reset link. The account is looked up later, so neither the answer nor its timing reveals whether it
-     * exists. Each client, and each recipient, gets five in 15 minutes. Throws MALFORMED, NOT_READY (no mail server),
-     * LOCKED_OUT and BUSY.
+     * exists. Throws MALFORMED, NOT_READY (no mail server), BUSY, and what the {@link LoginThrottle} throws.
      *
      * @param postscript returns further paragraphs
      */
@@ -61,8 +59,8 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
         String email = Account.requireEmail(typed);
         Mailer sender = mailer.orElseThrow(() ->
                 NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link"));
-        throttle.count("reset from", client);
-        throttle.count("reset to", email);
+        throttle.count("requests for reset links", client);
+        throttle.countMail(email);
         boolean isQueued = sender.offer(() -> accounts.findByResetEmail(email)
                 .filter(account -> account.hasPassword() && !account.isDisabled())
                 .flatMap(account -> reset(account, client, postscript)));

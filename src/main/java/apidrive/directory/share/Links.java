@@ -8,17 +8,16 @@ import java.math.MathContext;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
-import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Argon2Hash;
+import apidrive.directory.secret.PasswordThrottle;
 import apidrive.directory.secret.Secret;
 
 /** Opens shared links, checks their passwords, and counts their downloads. Thread-safe. */
@@ -70,11 +69,11 @@ public final class Links {
     }
 
     private final Database database;
-    private final LoginThrottle throttle;
+    private final PasswordThrottle throttle;
 
-    public Links(Database database, InstantSource clock) {
+    public Links(Database database, PasswordThrottle throttle) {
         this.database = database;
-        this.throttle = new LoginThrottle(database, clock);
+        this.throttle = throttle;
     }
 
     /** Finds a link, without checking its password. Throws LINK_NOT_FOUND unless it is {@link ShareState#ACTIVE}. */
@@ -84,7 +83,7 @@ public final class Links {
                 .map(share -> new Open(share, share.link().orElseThrow(), secret)).orElseThrow(Links::ended);
     }
 
-    /** Whether this is the password of the link. Throws LOCKED_OUT. */
+    /** Whether this is the password of the link. Waits and throws like {@link PasswordThrottle#attempt}. */
     public boolean isPassword(Open open, String password, String client) {
         return throttle.attempt("link " + open.share().id(), client,
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();

@@ -15,7 +15,6 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
-import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.connection.DirectoryConnection;
@@ -31,9 +30,9 @@ import apidrive.http.limit.ClientAddresses;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * Authenticates requests. An invalid token causes UNAUTHENTICATED, and LOCKED_OUT after five failures. A session that
- * has ended is ignored. A limited credential causes FORBIDDEN, unless the route has called {@link #admitLimited}.
- * Thread-safe.
+ * Authenticates requests. An invalid token causes UNAUTHENTICATED; it is not counted, as tokens cannot be guessed.
+ * A session that has ended is ignored. A limited credential causes FORBIDDEN, unless the route has called
+ * {@link #admitLimited}. Thread-safe.
  */
 public final class Authenticator {
     private static final String ADMITS_LIMITED = "apidrive.admits-limited";
@@ -47,19 +46,17 @@ public final class Authenticator {
 
     private final IdentitySource source;
     private final Policies policies;
-    private final LoginThrottle throttle;
     private final ClientAddresses addresses;
     private final DirectoryConnection directory;
     private final NodeSessions nodeSessions;
     private final RecentClients recent = new RecentClients();
 
-    public Authenticator(IdentitySource source, Policies policies, LoginThrottle throttle,
-            ClientAddresses addresses, DirectoryConnection directory, NodeSessions nodeSessions) {
+    public Authenticator(IdentitySource source, Policies policies, ClientAddresses addresses,
+            DirectoryConnection directory, NodeSessions nodeSessions) {
         this.source = source.or(nodeSessions);
         this.directory = directory;
         this.nodeSessions = nodeSessions;
         this.policies = policies;
-        this.throttle = throttle;
         this.addresses = addresses;
     }
 
@@ -75,12 +72,7 @@ public final class Authenticator {
         }
         Optional<Identity> found = source.find(request);
         recent.update(AuthHeaders.credential(request).orElseThrow(), found);
-        Optional<String> token = AuthHeaders.token(request);
-        if (found.isEmpty() && token.isPresent()) {
-            boolean isJwt = token.get().contains(".");
-            if (!isJwt) {  // JWTs expire all the time, and their clients need the 401 to refresh them
-                throttle.count("wrong token", client(request));
-            }
+        if (found.isEmpty() && AuthHeaders.token(request).isPresent()) {
             throw AuthHeaders.unauthenticated(request, "the token is not valid");
         }
         return found;
@@ -211,6 +203,11 @@ public final class Authenticator {
     /** Returns a Set-Cookie header for a path below the context. An empty value deletes the cookie. */
     public String cookie(HttpServletRequest request, String name, String value, String path) {
         return cookie(request, name, value, path, Sessions.BROWSER_LIFETIME, STRICT);
+    }
+
+    /** Returns a Set-Cookie header for a path below the context, with a lifetime of its own. */
+    public String cookie(HttpServletRequest request, String name, String value, String path, Duration lifetime) {
+        return cookie(request, name, value, path, lifetime, STRICT);
     }
 
     /** Returns the Set-Cookie header for the new session of a device. */

@@ -109,7 +109,7 @@ public final class CloudAccounts {
 
     /** Creates an account with this store, and opens a session. Throws MALFORMED, NAME_TAKEN and LOCKED_OUT. */
     public Sessions.Opened register(Grant grant, Sessions.Device device) {
-        throttle.countRegistration(device.client());
+        throttle.count("registrations", device.client());
         return database.inTransaction(connection -> {
             Profile profile = grant.profile();
             Account account = ExternalSignIn.register(connection, profile.name(), profile.email(), device.client());

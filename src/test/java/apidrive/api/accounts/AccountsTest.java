@@ -17,21 +17,22 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.config.KeyFile;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +57,7 @@ class AccountsTest {
     }
 
     @BeforeEach
-    void endLockOuts() {
+    void forgetAttempts() {
         node.database().execute("DELETE FROM directory.sign_in_failure");
     }
 
@@ -82,7 +83,19 @@ class AccountsTest {
 
         assertThat(reg.status("GET", "/api/admin/node")).isEqualTo(403);
         assertThat(Stream.of("REG", "public", "everybody", "a/b", "sixth").map(name -> register(name).status()))
-                .containsExactly(409, 409, 409, 400, 429);
+                .containsExactly(409, 409, 409, 400, 200);
+    }
+
+    @Test
+    void an_address_can_register_a_whole_office_and_no_more() {
+        register("first").is(200);
+        node.directory().execute("UPDATE directory.sign_in_failure SET failures = 249");
+
+        register("last").is(200);
+
+        assertThat(register("further").is(429).header("Retry-After")).isNotEmpty();
+        node.directory().execute("UPDATE directory.sign_in_failure SET failed_at = failed_at - interval '15 min'");
+        register("further").is(200);
     }
 
     @Test
@@ -104,16 +117,36 @@ class AccountsTest {
     }
 
     @Test
-    void an_address_gets_only_five_guesses_despite_successful_sign_ins() {
-        invite(admin, "victim");
-        invite(admin, "mallory");
-        TestClient attacker = stranger.with("X-Forwarded-For", "192.0.2.66");
+    void the_right_password_works_after_five_wrong_ones() {
+        invite(admin, "clumsy");
 
-        assertThat(concurrently(12, number -> signIn(attacker, "victim", "guess " + number).status()))
-                .containsOnly(401, 429).filteredOn(status -> status == 401).hasSize(5);
-        assertThat(signIn(attacker, "mallory", PASSWORD).status()).isEqualTo(200);
-        assertThat(signIn(attacker, "victim", PASSWORD).status()).isEqualTo(429);
-        assertThat(signIn(stranger, "victim", PASSWORD).status()).as("from another address").isEqualTo(200);
+        assertThat(concurrently(5, number -> signIn(stranger, "clumsy", "typo " + number).status())).containsOnly(401);
+
+        signIn(stranger, "clumsy", PASSWORD).is(200);
+    }
+
+    @Test
+    void known_browsers_and_colleagues_pass_the_guesses_that_wait() {
+        TestClient victim = invite(admin, "victim");
+        invite(admin, "colleague");
+        TestClient ofColleague = afterSignIn(stranger, "colleague");
+        TestClient ofBoth = afterSignIn(afterSignIn(stranger, "victim"), "colleague");
+        IntStream.range(0, 5).forEach(number -> signIn(stranger, "victim", "guess").is(401));
+
+        List<CompletableFuture<Integer>> waiting = new Database(node.directory().runner()).inTransaction(lock -> {
+            Sql.exists(lock, "SELECT FROM directory.sign_in_failure FOR UPDATE");  // so the first try does not end
+            List<CompletableFuture<Integer>> tries = Stream.generate(() -> CompletableFuture.supplyAsync(
+                    () -> signIn(ofColleague, "victim", PASSWORD).status(), task -> new Thread(task).start()))
+                    .limit(4).toList();
+            Awaitility.await().until(() -> tries.stream().anyMatch(CompletableFuture::isDone));
+
+            signIn(ofBoth, "victim", PASSWORD).is(200);
+            signIn(stranger, "colleague", PASSWORD).is(200);
+            victim.ok("POST", "/api/drive/account/recent-sign-in", "Password", PASSWORD);
+            return tries;
+        });
+
+        assertThat(waiting).map(CompletableFuture::join).containsExactlyInAnyOrder(200, 200, 200, 429);
     }
 
     @Test
@@ -231,18 +264,6 @@ class AccountsTest {
     }
 
     @Test
-    void a_thief_who_knows_the_password_cannot_block_sign_ins_from_two_addresses() {
-        LoginThrottle throttle = new LoginThrottle(new Database(node.directory().runner()), node::now);
-
-        for (String address : List.of("192.0.2.1/32", "192.0.2.2/32")) {
-            IntStream.rangeClosed(1, 62).forEach(number ->
-                    throttle.attempt("account", address, () -> Optional.of(number).filter(n -> n % 5 == 0)));
-        }
-
-        assertThat(throttle.attempt("account", "192.0.2.3/32", () -> Optional.of("owner"))).isPresent();
-    }
-
-    @Test
     void a_rename_puts_no_id_of_a_session_into_the_dumps() {
         TestClient person = invite(admin, "renamer");
         person.write(FILES + "renamer/draft", "text");
@@ -325,5 +346,11 @@ class AccountsTest {
 
     private static int account(TestClient person) {
         return person.status("GET", "/api/drive/account");
+    }
+
+    /** Returns the browser as it is when its new session has ended. */
+    private static TestClient afterSignIn(TestClient browser, String name) {
+        List<String> cookies = signIn(browser, name, PASSWORD).headers().allValues("Set-Cookie");
+        return stranger.with("Cookie", cookies.get(1).split(";")[0]);
     }
 }

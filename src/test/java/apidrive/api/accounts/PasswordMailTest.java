@@ -51,7 +51,7 @@ class PasswordMailTest {
     }
 
     @BeforeEach
-    void endLockOuts() {
+    void forgetAttempts() {
         node.directory().texts("DELETE FROM directory.sign_in_failure RETURNING failures");
     }
 
@@ -109,9 +109,10 @@ class PasswordMailTest {
     }
 
     @Test
-    void a_client_can_ask_for_five_links() {
-        assertThat(IntStream.range(0, 6).map(number -> forget(stranger, number + "@example.org").status()))
+    void a_recipient_gets_five_links_and_colleagues_get_theirs() {
+        assertThat(IntStream.range(0, 6).map(number -> forget(stranger, "one@example.org").status()))
                 .containsExactly(204, 204, 204, 204, 204, 429);
+        forget(stranger, "other@example.org").is(204);
     }
 
     @Test

@@ -69,13 +69,11 @@ class BackupTokenTest {
                     "GET /dav/public/plans", "GET /ocs/v2.php/cloud/user")) {
                 TestClient.of(node).bearer(token).post(HOLDS).ok();
                 assertThat(script.status(route.split(" ")[0], route.split(" ")[1])).as(route).isEqualTo(401);
-                node.directory().execute("DELETE FROM directory.sign_in_failure");
             }
         }
         assertThat(TestAdmin.signIn(TestAdmin.adminApi(node), token).status()).isEqualTo(401);
         assertThat(TestClient.of(node).bearer(token).status("GET", "/api/admin/backup/../tokens")).isIn(400, 401, 404);
         assertThat(TestClient.of(node).bearer(token).status("GET", "/api/admin/backup-plan")).isEqualTo(401);
-        node.directory().execute("DELETE FROM directory.sign_in_failure");
     }
 
     @Test

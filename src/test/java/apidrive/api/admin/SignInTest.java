@@ -160,20 +160,13 @@ class SignInTest {
     }
 
     @Test
-    void an_address_is_locked_out_after_five_failures_and_another_is_not() {
-        TestClient caller = adminApi(node);
-        String good = linkToken(node);
-        for (int i = 0; i < 5; i++) {
-            assertThat(signInFrom("192.0.2.66", "wrong " + i).status()).isEqualTo(401);
-        }
-        Reply locked = signInFrom("192.0.2.66", good);
+    void a_valid_link_works_after_any_number_of_wrong_tokens() {
+        signInFrom("192.0.2.66", "wrong").is(401);
+        node.directory().execute("UPDATE directory.sign_in_failure SET failures = 250");
 
-        assertThat(locked.status()).isEqualTo(429);
-        assertThat(Long.parseLong(locked.headers().firstValue("Retry-After").orElseThrow())).isBetween(800L, 901L);
-        assertThat(locked.document().text("type")).contains("urn:apidrive:problem:locked-out");
-        assertThat(signInFrom("192.0.2.67", good).status()).isEqualTo(200);
-        node.advanceClock(Duration.ofMinutes(16));
-        assertThat(signInFrom("192.0.2.66", linkToken(node)).status()).isEqualTo(200);
+        signInFrom("192.0.2.66", "wrong").is(429);
+        signInFrom("192.0.2.67", "wrong").is(401);
+        signInFrom("192.0.2.66", linkToken(node)).is(200);
     }
 
     @Test

@@ -164,7 +164,7 @@ class LinksTest {
     }
 
     @Test
-    void a_password_opens_only_its_link_and_allows_five_guesses() {
+    void a_password_opens_only_its_link_also_after_five_wrong_ones() {
         ada.write(FILES + "ada/locked", "treasure");
         String link = createLink(ada, "ada/locked", "Password", "sésame");
         String other = createLink(ada, "ada/locked", "Password", "sésame");
@@ -173,8 +173,9 @@ class LinksTest {
 
         assertThat(List.of(browser.read(link), stranger.basic("sésame").read(link))).containsOnly("treasure");
         assertThat(List.of(stranger.status("GET", link + "?info"), browser.status("GET", other))).containsOnly(401);
-        assertThat(IntStream.range(0, 6).map(guess -> stranger.basic("guess " + guess).status("GET", link)))
-                .containsExactly(401, 401, 401, 401, 401, 429);
+        assertThat(IntStream.range(0, 5).map(guess -> stranger.basic("guess " + guess).status("GET", link)))
+                .containsOnly(401);
+        assertThat(stranger.basic("sésame").read(link)).isEqualTo("treasure");
     }
 
     @Test

@@ -316,7 +316,7 @@ class OidcIT {
         assertThat(paths).allSatisfy(path -> program.get(path).is(200));
 
         runPauseJob(later, 6);
-        assertThat(paths).allSatisfy(path -> assertThat(program.status("GET", path)).isIn(401, 403, 429));
+        assertThat(paths).allSatisfy(path -> assertThat(program.status("GET", path)).isIn(401, 403));
         assertThat(keys.find(TokenText.parse(key).orElseThrow().id().toString())).isEmpty();
         browser.get("/api/drive/account").is(401);
         stranger.get(link).is(200);
@@ -340,7 +340,7 @@ class OidcIT {
         unlock(admin, "hal");
         assertThat(signIn("9").read(FILES + "hal/a")).isEqualTo("hello");
         thief.get("/api/drive/account").is(401);
-        assertThat(program.status("GET", "/api/drive/account")).isIn(401, 429);
+        assertThat(program.status("GET", "/api/drive/account")).isEqualTo(401);
     }
 
     @Test

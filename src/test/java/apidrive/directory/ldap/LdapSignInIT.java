@@ -93,15 +93,16 @@ class LdapSignInIT extends Company {
     }
 
     @Test
-    void five_wrong_passwords_lock_the_address_out_also_of_the_test_button() {
+    void all_spellings_and_the_test_button_share_one_count_of_wrong_passwords() {
         slapd.person(base, "carl");
         save();
 
-        IntStream.range(0, 5).forEach(any -> signIn("carl", "wrong").is(401));
+        signIn("carl", "wrong").is(401);
+        signIn("CARL", "wrong").is(401);
+        test("TestName", "carl", "TestPassword", "wrong");
 
-        signIn("CARL", PASSWORD).is(429);
+        assertThat(node.directory().texts("SELECT failures FROM directory.sign_in_failure")).containsExactly("3");
         signIn("\uff43arl", PASSWORD).is(401);
-        test("TestName", "carl", "TestPassword", PASSWORD).is(429);
     }
 
     @Test

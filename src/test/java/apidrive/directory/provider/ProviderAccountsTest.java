@@ -40,6 +40,7 @@ import apidrive.directory.account.Sessions;
 import apidrive.directory.factor.SecondFactors;
 import apidrive.directory.review.Reviews;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.PasswordThrottle;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +63,8 @@ class ProviderAccountsTest {
     private final ProviderAccounts people = new ProviderAccounts(runner);
     private final ProviderLinks links = new ProviderLinks(runner);
     private final Passwords passwords = new Passwords(runner, Instant::now, PasswordSource.NONE,
-            new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now));
+            new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now),
+            new PasswordThrottle(runner, Instant::now));
     private Audit.Actor root;
 
     @BeforeEach

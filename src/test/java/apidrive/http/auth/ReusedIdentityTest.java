@@ -11,7 +11,6 @@ import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,12 +32,6 @@ class ReusedIdentityTest {
         s3 = TestS3.on(node, "reuser");
         s3.client().createBucket(create -> create.bucket(BUCKET));
         s3.client().putObject(put -> put.bucket(BUCKET).key("a"), RequestBody.fromString("secret"));
-    }
-
-    /** Five refused tokens would lock out the address of all tests. */
-    @AfterEach
-    void forgetFailures() {
-        node.directory().execute("DELETE FROM directory.sign_in_failure");
     }
 
     @AfterAll

@@ -19,7 +19,6 @@ import java.util.function.IntFunction;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
-import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
@@ -52,8 +51,7 @@ class FairnessIT {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "registration", "true",
-                "open-network", "false"));
+        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "open-network", "false"));
         administrator = TestAccounts.administrator(node);
         ada = TestAccounts.invite(administrator, "ada");
         eve = newColleague("eve");
@@ -220,19 +218,6 @@ class FairnessIT {
             slowest.getOutputStream().write(1);
             assertThat(status(slowest)).isEqualTo(200);
         }
-    }
-
-    @Test
-    void the_sixth_registration_is_refused_with_the_reason() {
-        TestClient visitor = TestClient.of(node).with(FROM, "192.0.2.4");
-        for (int i = 0; i < 5; i++) {
-            visitor.ok("POST", "/api/drive/registration", "Name", "visitor" + i, "Password", PASSWORD);
-        }
-
-        Reply refusal = visitor.json("POST", "/api/drive/registration", "Name", "sixth", "Password", PASSWORD);
-
-        assertThat(refusal.is(429).text()).contains("5 registrations in 15 minutes");
-        assertThat(refusal.header("Retry-After")).isNotEmpty();
     }
 
     /** Returns the header field of an account that has already sent a request from the office. */

@@ -169,7 +169,7 @@ class WriteTokensTest {
     }
 
     @Test
-    void locks_out_guessing_but_not_concurrent_valid_requests() {
+    void wrong_tokens_do_not_hinder_valid_ones() {
         try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
             String good = createToken(adminSession(other), "writer");
             try (TestNode sibling = TestNode.start(other.database(), Map.of("public-access", "read"))) {
@@ -179,13 +179,10 @@ class WriteTokensTest {
                         there.put("/api/drive/chunk", random(100 + i), "Authorization",
                                 authorization("Bearer", good)).status())).toList();
                 assertThat(many.stream().map(CompletableFuture::join)).containsOnly(200);
-                for (int i = 0; i < 5; i++) {
+                for (int i = 0; i < 10; i++) {
                     assertThat(there.put("/a.txt", DATA, "Authorization",
                             authorization("Basic", UNKNOWN_TOKEN)).status()).isEqualTo(401);
                 }
-                Reply locked = there.post("/upload", DATA, "Authorization", authorization("Bearer", UNKNOWN_TOKEN));
-                assertThat(locked.status()).isEqualTo(429);
-                assertThat(locked.header("Retry-After")).isNotNull();
                 assertThat(there.put("/api/drive/chunk", DATA, "Authorization",
                         authorization("Bearer", good)).status())
                         .as("a token verified earlier still works").isEqualTo(200);

@@ -143,8 +143,6 @@ class CloudAccountsIT {
         assertThat(location(form.post("/accounts/login/", "provider=&email=Form@example.org")))
                 .isEqualTo(url + login("box"));
         assertThat(location(form.post("/accounts/login/", "email=other@example.org"))).isEqualTo(url + "/account/");
-        assertThat(Stream.generate(() -> form.post("/accounts/login/", "email=a@b.org").status()).limit(5))
-                .endsWith(429);
     }
 
     @Test
@@ -178,15 +176,17 @@ class CloudAccountsIT {
     }
 
     @Test
-    void an_address_that_sends_five_wrong_codes_is_locked_out() {
+    void the_codes_and_look_ups_of_an_address_have_a_limit() {
         Return back = begin(visitor, DROPBOX, "");
-        String forgetFailures = "DELETE FROM directory.sign_in_failure";
-        node.database().execute(forgetFailures);
+        TestClient form = visitor.with("Content-Type", "application/x-www-form-urlencoded");
+        back.browser().get(back.path() + "junk").is(400);
+        form.post("/accounts/login/", "email=a@b.org");
+        node.directory().execute("UPDATE directory.sign_in_failure SET failures = 250");
         try {
-            assertThat(Stream.generate(() -> back.browser().status("GET", back.path() + "junk")).limit(6))
-                    .containsExactly(400, 400, 400, 400, 400, 429);
+            back.browser().get(back.path() + "junk").is(429);
+            form.post("/accounts/login/", "email=a@b.org").is(429);
         } finally {
-            node.database().execute(forgetFailures);
+            node.directory().execute("DELETE FROM directory.sign_in_failure");
         }
     }
 

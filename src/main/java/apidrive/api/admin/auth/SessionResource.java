@@ -80,12 +80,11 @@ public final class SessionResource {
     }
 
     private Sessions.Opened openInDirectory(String token, Sessions.Device device) {
-        // Throttle per address, so that failures from other addresses cannot lock the administrators out.
-        Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
-                () -> nodeSessions.consumeLink(token)
-                        ? Optional.of(sessions.openForOperator(Audit.Actor.COMMAND_LINE, device))
-                        : sessions.openWithToken(token, device));
+        Optional<Sessions.Opened> session = nodeSessions.consumeLink(token)
+                ? Optional.of(sessions.openForOperator(Audit.Actor.COMMAND_LINE, device))
+                : sessions.openWithToken(token, device);
         if (session.isEmpty()) {
+            throttle.count("wrong tokens", device.client());  // only to spare the logs: a token cannot be guessed
             audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");
             throw UNAUTHENTICATED.because("the token is not valid: a link works once, within "
                     + AdminLink.LIFETIME.toHours() + " hours. 'apidrive admin-link' makes another");
@@ -93,7 +92,6 @@ public final class SessionResource {
         return session.get();
     }
 
-    /** The throttle is in the directory. It is not needed here, because a link has 256 random bits. */
     private Sessions.Opened openOnNode(String token, Sessions.Device device) {
         if (!nodeSessions.consumeLink(token)) {
             throw UNAUTHENTICATED.because("without the directory, this server accepts only a new link from "

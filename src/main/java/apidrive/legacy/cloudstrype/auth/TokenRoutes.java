@@ -44,7 +44,7 @@ record TokenRoutes(AuthParts parts) {
         call.requireSameOrigin();
         Input input = Input.of(call);
         return parts.passwords().signIn(input.required("username", "email", "name"), input.required("password"),
-                Optional.empty(), parts.authenticator().device(call.request(), kind));
+                Optional.empty(), parts.authenticator().device(call.request(), kind), account -> false);
     }
 
     /** Ends the client's session, or revokes the token that it sent. */

@@ -34,7 +34,6 @@ class LoginTest {
     private static int tests;
 
     private final String name = "ada-" + UUID.randomUUID();
-    /** Each test has its own address, because wrong passwords lock an address out. */
     private final String address = "192.0.2." + ++tests;
     private TestClient app;
     private TestClient browser;

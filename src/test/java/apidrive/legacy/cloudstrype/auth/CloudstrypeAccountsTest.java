@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
@@ -74,7 +73,7 @@ class CloudstrypeAccountsTest {
     }
 
     @BeforeEach
-    void endLockOuts() {
+    void forgetAttempts() {
         node.database().texts("DELETE FROM directory.sign_in_failure RETURNING failures");
     }
 
@@ -148,11 +147,12 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void the_name_and_the_address_share_one_lock_out() {
-        IntStream.range(0, 5).forEach(i -> assertThat(expect(stranger, 400, LOGIN, "username", "ada", "password", NEW))
-                .containsOnlyKeys("non_field_errors"));
+    void the_name_and_the_address_share_one_count_of_wrong_passwords() {
+        assertThat(expect(stranger, 400, LOGIN, "username", "ada", "password", NEW))
+                .containsOnlyKeys("non_field_errors");
+        expect(stranger, 400, LOGIN, "email", "ada@example.org", "password", NEW);
 
-        expect(stranger, 429, LOGIN, "email", "ada@example.org", "password", PASSWORD);
+        assertThat(node.directory().texts("SELECT failures FROM directory.sign_in_failure")).containsExactly("2");
     }
 
     @Test
@@ -270,8 +270,11 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void a_client_can_request_only_five_resets() {
-        IntStream.range(0, 6).forEach(i -> expect(stranger, i < 5 ? 200 : 429, RESET, "email", i + "@example.org"));
+    void the_resets_of_an_address_have_a_limit() {
+        expect(stranger, 200, RESET, "email", "one@example.org");
+        node.directory().execute("UPDATE directory.sign_in_failure SET failures = 250");
+
+        expect(stranger, 429, RESET, "email", "other@example.org");
     }
 
     @Test

@@ -1,0 +1,140 @@
+package apidrive.directory.secret;
+
+import static apidrive.common.problem.Problem.LOCKED_OUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+
+import apidrive.directory.RowsOnly;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class PasswordThrottleTest extends RowsOnly {
+    private static final String OFFICE = "192.0.2.1/32";
+    private static final String GUESSER = "192.0.2.66/32";
+
+    private final List<Long> pauses = new CopyOnWriteArrayList<>();
+    private final List<String> checked = new CopyOnWriteArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile CountDownLatch endOfPauses = new CountDownLatch(0);
+    private volatile Instant now = Instant.parse("2026-01-01T12:00:00Z");
+    private final PasswordThrottle throttle = new PasswordThrottle(runner, () -> now, millis -> {
+        pauses.add(millis);
+        endOfPauses.await();
+        now = now.plusMillis(millis);
+    });
+
+    @AfterEach
+    void endTries() throws InterruptedException {
+        endOfPauses.countDown();
+        for (Thread thread : threads) {
+            thread.join();
+        }
+        runner.update("DELETE FROM directory.sign_in_failure");
+    }
+
+    @Test
+    void pauses_double_up_to_ten_seconds_whatever_the_address() {
+        IntStream.range(0, 11).forEach(number -> attempt("ada", "198.51.100." + number, false));
+
+        assertThat(pauses).containsExactly(1_000L, 2_000L, 4_000L, 8_000L, 10_000L, 10_000L);
+    }
+
+    @Test
+    void a_right_password_cancels_only_the_wrong_ones_of_its_address() {
+        guessFiveTimes("link", OFFICE);
+        attempt("link", OFFICE, true);
+        guessFiveTimes("link", GUESSER);
+        attempt("link", OFFICE, true);
+
+        attempt("link", GUESSER, false);
+        attempt("link", GUESSER, false);
+
+        assertThat(pauses).containsExactly(1_000L, 1_000L, 0L, 2_000L);
+    }
+
+    @Test
+    void wrong_passwords_are_forgotten_and_a_wrong_clock_lengthens_no_pause() {
+        guessFiveTimes("ada", GUESSER);
+        now = now.plus(PasswordThrottle.MEMORY);
+        guessFiveTimes("ada", GUESSER);
+        now = now.minus(Duration.ofDays(1));
+
+        attempt("ada", OFFICE, true);
+
+        assertThat(pauses).containsExactly(1_000L);
+    }
+
+    @Test
+    void concurrent_right_passwords_neither_pause_nor_fail() throws InterruptedException {
+        IntStream.range(0, 40).forEach(number -> start("link", OFFICE, true));
+        endTries();
+
+        assertThat(checked).hasSize(40);
+        assertThat(pauses).isEmpty();
+    }
+
+    @Test
+    void concurrent_guesses_gain_nothing_and_addresses_take_turns() throws InterruptedException {
+        endOfPauses = new CountDownLatch(1);
+        IntStream.range(0, 40).forEach(number -> start("ada", GUESSER, false));
+        awaitWaiting(3);
+        assertThat(checked).hasSize(5);
+        checked.clear();
+
+        start("ada", OFFICE, true);
+        awaitWaiting(4);
+        endTries();
+
+        assertThat(checked).containsExactly(GUESSER, OFFICE, GUESSER, GUESSER);
+    }
+
+    @Test
+    void few_tries_wait_for_each_address_and_in_all() {
+        endOfPauses = new CountDownLatch(1);
+        List<String> names = List.of("ada", "ben", "cy", "dan", "eve");
+        names.forEach(name -> guessFiveTimes(name, GUESSER));
+
+        names.forEach(name -> start(name, GUESSER, false));
+        awaitWaiting(4);
+        IntStream.range(0, 20).forEach(number -> start("ada", "198.51.100." + number, false));
+        awaitWaiting(PasswordThrottle.MAX_WAITING);
+
+        assertThatThrownBy(() -> attempt("ada", GUESSER, true)).matches(LOCKED_OUT::matches);
+        assertThat(attempt("bystander", GUESSER, true)).isTrue();
+    }
+
+    private boolean attempt(String target, String client, boolean isRight) {
+        return throttle.attempt(target, client, () -> {
+            checked.add(client);
+            return Optional.of(target).filter(any -> isRight);
+        }).isPresent();
+    }
+
+    private void guessFiveTimes(String target, String client) {
+        IntStream.range(0, 5).forEach(number -> attempt(target, client, false));
+    }
+
+    private void start(String target, String client, boolean isRight) {
+        Thread thread = new Thread(new FutureTask<>(() -> attempt(target, client, isRight)));
+        threads.add(thread);
+        thread.start();
+    }
+
+    /** Returns when this many tries wait for their turn or pause, and all others have ended. */
+    private void awaitWaiting(int count) {
+        await().untilAsserted(() -> assertThat(threads).filteredOn(Thread::isAlive).hasSize(count).allSatisfy(thread ->
+                assertThat(thread.getStackTrace()).extracting(StackTraceElement::getMethodName)
+                        .contains("checkInTurn", "park")));
+    }
+}
