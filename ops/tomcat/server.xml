@@ -16,7 +16,7 @@
          bindOnInit: the port opens only when the WAR is ready; until then nginx uses another WAR.
          maxHttp...HeaderSize, maxHeaderCount: room for a long path and all metadata of a file, percent-encoded.
          maxConnections: with such a header a connection takes 0.5 MiB, so these fit into half of the 2 GiB of heap that
-           systemd.conf sets. Change both together. Further connections wait; only nginx gives each address a share.
+           systemd.conf sets. Change both together. Further connections wait; ops/nginx lets one address use 1,500.
          encodedSolidusHandling: file paths may contain %2F for a slash.
          encodedReverseSolidusHandling: names may contain a backslash (%5C). Never set allowBackslash, which makes it a slash.
          relaxedPathChars: the desktop sync app sends [ and ] without percent-encoding.
