@@ -28,6 +28,7 @@ public final class Bench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        NodeProcess.use(plan.war());
         Testbed testbed = new Testbed(plan);
         Runtime.getRuntime().addShutdownHook(new Thread(testbed::close));
         List<List<Section>> groups;
@@ -75,8 +76,8 @@ public final class Bench implements Callable<Integer> {
                 List.of(new LargeLock(testbed)),
                 List.of(new ProtocolMemory(testbed, plan)),
                 List.of(new IdleConnections(testbed, plan)),
-                List.of(Floods.inJetty(testbed, plan)),
-                Floods.inTomcat(testbed, plan),
+                List.of(Office.inJetty(testbed, plan)),
+                Office.inTomcat(testbed, plan),
                 List.of(new Expiry(testbed, plan)),
                 List.of(new RetentionCost(testbed)),
                 List.of(new FullDisk(testbed, plan)),

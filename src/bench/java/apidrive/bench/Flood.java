@@ -1,7 +1,6 @@
 package apidrive.bench;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import apidrive.common.job.Threads;
 /** Many connections from one address, each of which sends its next request as soon as it has an answer. */
 final class Flood {
     static final int CONNECTIONS = 256;
+    private static final AtomicLong ROUNDS = new AtomicLong();
 
     /** Makes the requests of one round, in order. Each round has another number. */
     @FunctionalInterface
@@ -20,17 +20,16 @@ final class Flood {
         List<byte[]> of(long number);
     }
 
-    private final AtomicLong rounds = new AtomicLong();
     private final Map<String, Integer> answers = new ConcurrentSkipListMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean isStopped;
 
     /** Starts the flood. {@code from} is a loopback address. */
-    Flood(int port, InetAddress from, Requests requests) {
+    Flood(Endpoint endpoint, String from, Requests requests) {
         for (int i = 0; i < CONNECTIONS; i++) {
             threads.add(Threads.start("flood-" + i, () -> {
                 while (!isStopped) {
-                    sendOnOneConnection(port, from, requests);
+                    sendOnOneConnection(endpoint, from, requests);
                 }
             }));
         }
@@ -45,10 +44,10 @@ final class Flood {
         return answers;
     }
 
-    private void sendOnOneConnection(int port, InetAddress from, Requests requests) {
-        try (HttpConnection connection = new HttpConnection(port, from, HttpConnection.SMALL)) {
+    private void sendOnOneConnection(Endpoint endpoint, String from, Requests requests) {
+        try (HttpConnection connection = endpoint.connect(from)) {
             while (!isStopped) {
-                for (byte[] request : requests.of(rounds.incrementAndGet())) {
+                for (byte[] request : requests.of(ROUNDS.incrementAndGet())) {
                     answers.merge(Integer.toString(connection.status(request)), 1, Integer::sum);
                 }
             }

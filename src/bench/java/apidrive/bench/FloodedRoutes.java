@@ -49,72 +49,89 @@ final class FloodedRoutes {
     private byte[] picture;
     private byte[] renewals;
 
-    /** Returns the floods by name. They work after {@link #prepare}. */
-    Map<String, Flood.Requests> all() {
-        Map<String, Flood.Requests> all = new LinkedHashMap<>();
-        all.put("sign-in", number -> post(API + "jwt", "Name", "ada", "Password", SpaceClient.PASSWORD));
-        all.put("wrong password", number -> post(API + "jwt", "Name", "nobody" + number, "Password", "wrong"));
-        all.put("wrong token", number -> get(OWN, Map.of("Authorization", "Bearer " + number)));
-        all.put("admin sign-in", number -> post("/api/admin/session", "Token", "wrong"));
-        all.put("link password", number -> get(link, Map.of("Authorization", "Basic "
-                + Base64.getEncoder().encodeToString((":" + SpaceClient.PASSWORD).getBytes(UTF_8)))));
-        all.put("new link", number -> List.of(newLink()));
-        all.put("search", number -> List.of(owner.search("file")));
-        all.put("search in the documentation", number -> get("/docs/search.html?q=t+s+f+o+c+n+e+r"));
-        all.put("thumbnail", number -> List.of(put("pictures/" + number, numbered(picture, number)),
-                get(OWN + "pictures/" + number + "?thumbnail=96").get(0)));
-        all.put("stored thumbnail of 1.6 MB", number -> get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS));
-        all.put("zip", number -> get(OWN + "tree/0/?zip"));
-        all.put("usage", number -> get(API + "account"));
-        all.put("storage status", number -> get(API + "storage/spaces/ada"));
-        all.put("large listing", number -> get(OWN + "tree/?recursive&limit=1000"));
-        all.put("S3 listing", number -> List.of(owner.request(Protocol.S3, "GET", "tree?list-type=2")));
-        all.put("PROPFIND", number -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")));
-        all.put("sync listing", number -> List.of(owner.request("PROPFIND", "/remote.php/webdav/tree/0/",
-                owner.basic(), "application/xml", new byte[0])));
-        all.put("folder copy", number -> List.of(copy("tree/0/", "copy" + number + "/")));
-        all.put("folder move", number -> List.of(owner.request(Protocol.DAV, "MKCOL", "old" + number),
-                dav("MOVE", "old" + number + "/", "Destination", Protocol.DAV.root + "new" + number + "/")));
-        all.put("upload of 4 KiB", number -> List.of(put("small/" + number, random(4_096))));
-        all.put("upload of 512 KiB", number -> List.of(put("large/" + number, random(LARGE_BYTES))));
-        all.put("download of 512 KiB", number -> get(OWN + "download"));
-        all.put("chunk store", number -> List.of(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536))));
-        all.put("chunk batch", number -> List.of(signed("POST", API + "batch/store", Format.BSON_TYPE, batch())));
-        all.put("renewal batch", number -> List.of(signed("POST", API + "batch/renew", Format.BSON_TYPE, renewals)));
-        all.put("chunk retrieval", number -> get(API + "chunk/" + chunk));
-        for (String path : List.of(API + "openapi.json", "/docs/api.html", "/metrics", "/health/ready")) {
-            all.put(path, number -> get(path, Map.of()));
-        }
-        all.put("peer call", number -> post("/api/peer/ping", "From", "stranger"));
-        all.put("forged peer call", number ->
-                List.of(owner.request("POST", "/api/peer/exchange", forgedSignature, FileStore.TYPE, new byte[0])));
-        addCostlyDocuments(all);
-        List<Flood.Requests> mixed = Stream.of("S3 deletion of invalid keys", "chunk retrieval", "admin sign-in",
-                "forged peer call", "/health/ready").map(all::get).toList();
-        all.put("all groups of routes", number -> mixed.get((int) (number % mixed.size())).of(number));
-        return all;
+    /** Returns a flood for each class of routes, by name. They work after {@link #prepare}. */
+    Map<String, Flood.Requests> byClass() {
+        Map<String, Flood.Requests> floods = new LinkedHashMap<>();
+        floods.put("light", light());
+        floods.put("transfer", transfers());
+        floods.put("heavy", heavy());
+        floods.put("password", passwords());
+        floods.put("administration and peers", administrationAndPeers());
+        return floods;
     }
 
-    private void addCostlyDocuments(Map<String, Flood.Requests> all) {
-        String keys = repeat(1_000, "<Object><Key>" + "a/".repeat(FilePath.MAX_NAMES) + "%d</Key></Object>");
-        all.put("S3 deletion of invalid keys", number ->
-                List.of(owner.s3("POST", "tree?delete=", "<Delete>" + keys + "</Delete>")));
+    private Flood.Requests light() {
         Map<String, String> preflight = Map.of("Origin", "http://127.0.0.1", "Access-Control-Request-Method", "GET",
                 "Access-Control-Request-Headers", repeat(100, "h%d,") + "h");
-        all.put("CORS preflight", number ->
-                List.of(owner.request("OPTIONS", "/s3/tree/0", preflight, FileStore.TYPE, new byte[0])));
+        return inTurn(
+                number -> get(OWN, Map.of("Authorization", "Bearer " + number)),
+                number -> get(OWN + "tree/0/"),
+                number -> get(API + "account"),
+                number -> get(API + "chunk/" + chunk),
+                number -> get(API + "openapi.json", Map.of()),
+                number -> get("/docs/api.html", Map.of()),
+                number -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")),
+                number -> List.of(owner.request("OPTIONS", "/s3/tree/0", preflight, FileStore.TYPE, new byte[0])));
+    }
+
+    private Flood.Requests transfers() {
+        return inTurn(
+                number -> List.of(put("small/" + number, random(4_096))),
+                number -> List.of(put("large/" + number, random(LARGE_BYTES))),
+                number -> get(OWN + "download"),
+                number -> List.of(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536))),
+                number -> List.of(signed("POST", API + "batch/store", Format.BSON_TYPE, batch())));
+    }
+
+    private Flood.Requests heavy() {
+        String invalidKeys = repeat(1_000, "<Object><Key>" + "a/".repeat(FilePath.MAX_NAMES) + "%d</Key></Object>");
         byte[] namespaces = ("<propfind xmlns='DAV:'" + repeat(2_000, " xmlns:n%d='n'") + ">" + "<a/>".repeat(8_000)
                 + "</propfind>").getBytes(UTF_8);
-        all.put("XML namespaces", number ->
-                List.of(signed("PROPFIND", Protocol.DAV.root, "application/xml", namespaces)));
+        return inTurn(
+                number -> List.of(owner.search("file")),
+                number -> get("/docs/search.html?q=t+s+f+o+c+n+e+r"),
+                number -> List.of(put("pictures/" + number, numbered(picture, number)),
+                        get(OWN + "pictures/" + number + "?thumbnail=96").get(0)),
+                number -> get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS),
+                number -> get(OWN + "tree/0/?zip"),
+                number -> get(OWN + "tree/?recursive&limit=1000"),
+                number -> get(API + "storage/spaces/ada"),
+                number -> List.of(copy("tree/0/", "copy" + number + "/")),
+                number -> List.of(owner.request(Protocol.DAV, "MKCOL", "old" + number),
+                        dav("MOVE", "old" + number + "/", "Destination", Protocol.DAV.root + "new" + number + "/")),
+                number -> List.of(signed("POST", API + "batch/renew", Format.BSON_TYPE, renewals)),
+                number -> List.of(owner.s3("POST", "tree?delete=", "<Delete>" + invalidKeys + "</Delete>")),
+                number -> List.of(signed("PROPFIND", Protocol.DAV.root, "application/xml", namespaces)));
+    }
+
+    private Flood.Requests passwords() {
+        return inTurn(
+                number -> post(API + "jwt", "Name", "ada", "Password", SpaceClient.PASSWORD),
+                number -> post(API + "jwt", "Name", "unknown" + number, "Password", "wrong"),
+                number -> post(API + "jwt", "Name", Employee.name(0), "Password", "wrong"),
+                number -> get(link, Map.of("Authorization", "Basic "
+                        + Base64.getEncoder().encodeToString((":" + SpaceClient.PASSWORD).getBytes(UTF_8)))),
+                number -> List.of(newLink()));
+    }
+
+    private Flood.Requests administrationAndPeers() {
+        return inTurn(
+                number -> post("/api/admin/session", "Token", "wrong"),
+                number -> get("/metrics", Map.of()),
+                number -> get("/health/ready", Map.of()),
+                number -> post("/api/peer/ping", "From", "stranger"),
+                number -> List.of(
+                        owner.request("POST", "/api/peer/exchange", forgedSignature, FileStore.TYPE, new byte[0])));
+    }
+
+    private static Flood.Requests inTurn(Flood.Requests... routes) {
+        return number -> routes[(int) (number % routes.length)].of(number);
     }
 
     /** Stores the files in the space of {@code client}. */
     void prepare(SpaceClient client) throws IOException {
         owner = client;
-        ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
-        ImageIO.write(new BufferedImage(1_600, 1_200, BufferedImage.TYPE_INT_RGB), "jpeg", jpeg);
-        picture = jpeg.toByteArray();
+        picture = photo();
         try (HttpConnection connection = new HttpConnection(owner.node().port())) {
             connection.exchange(put("download", random(LARGE_BYTES)));
             connection.exchange(put("noise.png", noise()));
@@ -137,6 +154,13 @@ final class FloodedRoutes {
             connection.exchange(signed("POST", API + "batch/store", Format.BSON_TYPE, items("Data", tiny.stream())));
             renewals = items("Id", tiny.stream().map(data -> Chunk.of(data).id()));
         }
+    }
+
+    /** Returns a black JPEG of two megapixels. */
+    static byte[] photo() throws IOException {
+        ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(1_600, 1_200, BufferedImage.TYPE_INT_RGB), "jpeg", jpeg);
+        return jpeg.toByteArray();
     }
 
     static byte[] random(int size) {

@@ -40,13 +40,13 @@ public final class HttpConnection implements AutoCloseable {
 
     /** {@code capacity} is the initial size of the buffer, which grows as needed. */
     HttpConnection(int port, int capacity) throws IOException {
-        this(port, null, capacity);
+        this(new Socket(InetAddress.getLoopbackAddress(), port), capacity);
     }
 
-    /** Connects from a loopback address such as 127.0.1.1; null lets the system choose. */
-    HttpConnection(int port, InetAddress from, int capacity) throws IOException {
+    /** Uses a socket that is connected already. */
+    HttpConnection(Socket socket, int capacity) throws IOException {
+        this.socket = socket;
         buffer = new byte[capacity];
-        socket = new Socket(InetAddress.getLoopbackAddress(), port, from, 0);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         in = socket.getInputStream();

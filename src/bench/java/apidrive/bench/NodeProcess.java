@@ -15,6 +15,8 @@ final class NodeProcess implements Server {
     static final byte[] READY = HttpConnection.get("/health/ready");
     private static final Pattern SERVES = Pattern.compile("API Drive serves at http://[^ ]*:(\\d+)/");
 
+    private static volatile Path war = Path.of("target", "apidrive.war");
+
     private final ServerProcess process;
     private final int port;
     private final Duration startTime;
@@ -44,7 +46,12 @@ final class NodeProcess implements Server {
     }
 
     static Path war() {
-        return Path.of("target", "apidrive.war").toAbsolutePath();
+        return war.toAbsolutePath();
+    }
+
+    /** Chooses the WAR for all nodes that start from now on. */
+    static void use(Path chosen) {
+        war = chosen;
     }
 
     @Override

@@ -55,6 +55,12 @@ final class Plan {
     @Option(names = "--network-file-mib", defaultValue = "1024",
             description = "Size of the file to download from the network, 0 for none. Default: ${DEFAULT-VALUE}")
     private int networkFileMebibytes;
+    @Option(names = "--office-seconds", defaultValue = "15", paramLabel = "seconds",
+            description = "Length of each phase of the office. Default: ${DEFAULT-VALUE}")
+    private int officeSeconds;
+    @Option(names = "--war", defaultValue = "target/apidrive.war", paramLabel = "FILE",
+            description = "The WAR to measure. Default: ${DEFAULT-VALUE}")
+    private Path war;
     @Option(names = "--foreign", paramLabel = "URL",
             description = "Another server to measure, on loopback; it is left running and keeps the test data")
     private URI foreign;
@@ -136,6 +142,14 @@ final class Plan {
 
     int networkFileMebibytes() {
         return networkFileMebibytes;
+    }
+
+    Duration officePhase() {
+        return Duration.ofSeconds(officeSeconds);
+    }
+
+    Path war() {
+        return war;
     }
 
     /** Returns the URL of {@code --foreign}, or null. */

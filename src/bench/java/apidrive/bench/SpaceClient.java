@@ -105,7 +105,8 @@ final class SpaceClient {
                 new Document().with("Kind", kind).with("Name", kind));
     }
 
-    private byte[] head(String method, String target, Map<String, String> headers, String type, long length) {
+    /** Returns the start of a request to any route. */
+    byte[] head(String method, String target, Map<String, String> headers, String type, long length) {
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: " + host() + "\r\n");
         headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         return (head + "Content-Type: " + type + "\r\nContent-Length: " + length + "\r\n\r\n").getBytes(US_ASCII);

@@ -40,9 +40,9 @@ record SyncApps(Testbed testbed) implements Section {
     private static final int MAX_FOLD_SECONDS = 300;
     private static final String UNCOUNTED = "SELECT count(*) FROM directory.changed_entry";
     private static final double TARGET_CORES = 0.1;
-    private static final String FILES = "/remote.php/dav/files/";
+    static final String FILES = "/remote.php/dav/files/";
     private static final String USER = "/ocs/v1.php/cloud/user?format=json";
-    private static final byte[] ONLY_TAG = """
+    static final byte[] ONLY_TAG = """
             <d:propfind xmlns:d="DAV:"><d:prop><d:getetag/></d:prop></d:propfind>""".getBytes(US_ASCII);
     private static final Pattern FOLDER_AND_TAG = Pattern.compile("<d:href>([^<]*/)</d:href>.*?<d:getetag>([^<]*)<");
 
