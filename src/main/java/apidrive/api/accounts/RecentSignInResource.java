@@ -9,6 +9,7 @@ import apidrive.directory.account.Passwords;
 import apidrive.directory.account.RecentSignIn;
 import apidrive.directory.account.Sessions;
 import apidrive.http.Fields;
+import apidrive.http.RequestScope;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -46,7 +47,7 @@ public final class RecentSignInResource {
         Fields fields = new Fields(body).only("Password", "Code");
         Sessions.Opened proof = passwords.signIn(person.name(), fields.required("Password"), fields.text("Code"),
                 authenticator.device(request, Sessions.Kind.BROWSER),
-                account -> person.account().equals(Optional.of(account.id())));
+                account -> person.account().equals(Optional.of(account.id())), RequestScope.admission(request));
         recent.renew(person.requireSession(), proof);
     }
 }

@@ -22,6 +22,7 @@ import apidrive.directory.account.Sessions;
 import apidrive.directory.mail.PasswordMail;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.http.Fields;
+import apidrive.http.RequestScope;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
@@ -153,7 +154,7 @@ public final class SignInResource {
 
     private Sessions.Opened open(Fields fields, Sessions.Device device, HttpServletRequest request) {
         return passwords.signIn(fields.required("Name"), fields.required("Password"), fields.text("Code"), device,
-                account -> browsers.hasSignedIn(request, account));
+                account -> browsers.hasSignedIn(request, account), RequestScope.admission(request));
     }
 
     private Response signedIn(Sessions.Device device, HttpServletRequest request,

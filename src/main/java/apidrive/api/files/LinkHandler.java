@@ -24,6 +24,7 @@ import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
+import apidrive.http.RequestScope;
 import apidrive.http.auth.AccessCheckFilter;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.UploadRateLimit;
@@ -112,7 +113,8 @@ public final class LinkHandler extends FileRoutes {
         if (password.isEmpty()) {
             throw AuthHeaders.unauthenticated(http, "this link needs a password; with curl, add -u :PASSWORD");
         }
-        if (!links.isPassword(link, password.get(), parts.authenticator().client(http))) {
+        if (!links.isPassword(link, password.get(), parts.authenticator().client(http),
+                RequestScope.admission(http))) {
             throw AuthHeaders.unauthenticated(http, "that is not the password of this link");
         }
     }

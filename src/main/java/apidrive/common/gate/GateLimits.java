@@ -29,7 +29,7 @@ public record GateLimits(long heapBytes, long cacheBytes, int processors, int da
     static final long NODE_BYTES = 112 << 20;
 
     private static final long MAX_WAITING_BYTES = 128 << 20;  // about 2,000 requests, which may each have a thread
-    private static final int PASSWORD_PLACES = 64;  // most of them wait for a hash, a delay or an LDAP server
+    private static final int PASSWORD_PLACES = 64;  // most of them wait for a hash or an identity provider
 
     /** Returns the limits for the heap and the processors of this process. */
     public static GateLimits of(NodeConfig config) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
+import apidrive.common.gate.Admission;
 import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.secret.Argon2Hash;
@@ -33,12 +34,13 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
      * @param hasSignedIn whether the client has signed in to an account before. Such clients are a target of their
      *                    own, so they never wait for the guesses of others
      */
-    Optional<Verified> verify(String typedName, String password, String client, Predicate<Account> hasSignedIn) {
+    Optional<Verified> verify(String typedName, String password, String client, Predicate<Account> hasSignedIn,
+            Admission request) {
         Accounts accounts = new Accounts(database);
         Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
         String target = (account.filter(hasSignedIn).isPresent() ? "browsers of " : "account ") + name;
-        return throttle.attempt(target, client, () -> {
+        return throttle.attempt(target, client, request, () -> {
             Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
                     ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
             if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {

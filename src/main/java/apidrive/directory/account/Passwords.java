@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
+import apidrive.common.gate.Admission;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.factor.SecondFactors;
@@ -62,8 +63,8 @@ public final class Passwords {
      * @param hasSignedIn whether the client has proved that it has signed in to an account before
      */
     public Sessions.Opened signIn(String typedName, String password, Optional<String> code, Sessions.Device device,
-            Predicate<Account> hasSignedIn) {
-        return check.verify(typedName, password, device.client(), hasSignedIn)
+            Predicate<Account> hasSignedIn, Admission request) {
+        return check.verify(typedName, password, device.client(), hasSignedIn, request)
                 .flatMap(verified -> open(verified, code, device))
                 .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
     }
@@ -108,7 +109,7 @@ public final class Passwords {
 
     /** Throws FORBIDDEN unless this is the password of the client's account. */
     public void confirm(Identity identity, String password, String client) {
-        if (check.verify(identity.name(), password, client, account -> identity.session().isPresent())
+        if (check.verify(identity.name(), password, client, account -> identity.session().isPresent(), Admission.NONE)
                 .filter(verified -> identity.account().equals(Optional.of(verified.account().id()))).isEmpty()) {
             throw FORBIDDEN.because("the current password is wrong");
         }

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.gate.Admission;
 import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
@@ -126,7 +127,7 @@ public final class LdapSetup {
 
     private Optional<String> throttled(String name, Supplier<Optional<String>> attempt, Audit.Actor actor) {
         AtomicReference<Optional<String>> refusal = new AtomicReference<>();
-        throttle.attempt("account " + LowerCase.of(name), actor.client(), () -> {
+        throttle.attempt("account " + LowerCase.of(name), actor.client(), Admission.NONE, () -> {
             refusal.set(attempt.get());
             return Optional.of(name).filter(any -> refusal.get().isEmpty());
         });

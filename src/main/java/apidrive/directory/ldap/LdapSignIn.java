@@ -3,7 +3,6 @@ package apidrive.directory.ldap;
 import static apidrive.common.problem.Problem.PROVIDER_FAILED;
 import static apidrive.directory.provider.ProviderKind.LDAP;
 
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class LdapSignIn implements PasswordSource {
     private static final Logger LOG = LoggerFactory.getLogger(LdapSignIn.class);
     private static final int MAX_RUNNING = 4;
-    private static final int MAX_WAITING = 8;  // so a server that hangs holds at most twelve workers
-    private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final Bulkhead bulkhead =
-            new Bulkhead(MAX_RUNNING, MAX_WAITING, "too many sign-ins are waiting for the LDAP server", RETRY);
+    private final Bulkhead bulkhead = new Bulkhead(MAX_RUNNING, "too many sign-ins are waiting for the LDAP server");
     private final Database database;
     private final Providers providers;
     private final ProviderLinks links;

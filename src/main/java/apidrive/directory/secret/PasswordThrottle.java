@@ -6,14 +6,15 @@ import static apidrive.common.problem.Problem.LOCKED_OUT;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
+import apidrive.common.batch.FairQueue;
+import apidrive.common.gate.Admission;
+import apidrive.common.gate.RequestClass;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -30,13 +31,10 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 public final class PasswordThrottle {
     /** How long the wrong passwords of an address count after the last of them. */
     public static final Duration MEMORY = Duration.ofMinutes(15);
-    /** The most tries that wait because of wrong passwords. Each holds the thread of its request. */
-    public static final int MAX_WAITING = 12;
 
-    private static final int MAX_WAITING_PER_ADDRESS = 4;
-    private static final int MAX_WAITING_PER_ADDRESS_AND_TARGET = 3;
     private static final int FREE_FAILURES = 5;
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     private static final String SUM = """
             SELECT sum(failures), max(failed_at) FROM directory.sign_in_failure
@@ -50,11 +48,8 @@ public final class PasswordThrottle {
 
     /** Lets time pass. */
     interface Sleeper {
-        void sleep(long millis) throws InterruptedException;
-    }
-
-    private interface Work<T> {
-        T run() throws InterruptedException;
+        /** Returns false if the thread was interrupted. */
+        boolean sleep(Duration time);
     }
 
     private record Try(String target, String client) {
@@ -67,13 +62,14 @@ public final class PasswordThrottle {
     private final Database database;
     private final InstantSource clock;
     private final Sleeper sleeper;
-    private final List<Try> waiting = new ArrayList<>();
-    private final LoadingCache<String, Lock> checks = fairLocks();
-    private final LoadingCache<String, Lock> turns = fairLocks();
-    private final LoadingCache<Try, Lock> turnsWithinAddress = fairLocks();
+    /** By target. Both caches forget a value that no thread refers to. */
+    private final LoadingCache<String, Lock> checks =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(target -> new ReentrantLock(true));
+    private final LoadingCache<String, FairQueue> turns = Caffeine.newBuilder().weakValues().executor(Runnable::run)
+            .build(target -> new FairQueue(1, FairQueue.UNLIMITED));
 
     public PasswordThrottle(Database database, InstantSource clock) {
-        this(database, clock, Thread::sleep);
+        this(database, clock, Threads::sleep);
     }
 
     PasswordThrottle(Database database, InstantSource clock, Sleeper sleeper) {
@@ -84,29 +80,47 @@ public final class PasswordThrottle {
 
     /**
      * Runs {@code check} when it is its turn, and counts a wrong password if its result is empty. Throws LOCKED_OUT if
-     * too many tries are waiting, and BUSY if the thread is interrupted.
+     * its turn has not come after a minute, and BUSY.
      *
-     * @param target what the password protects, such as {@code account ada}
-     * @param client the address of the client
+     * @param target  what the password protects, such as {@code account ada}
+     * @param client  the address of the client
+     * @param request has no place in the gate while it waits, so that it holds up no other sign-in
      */
-    public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
-        Try attempt = new Try(target, client);
-        // The lock keeps concurrent guesses from all passing before the first of them is counted.
-        Optional<Optional<T>> atOnce = holding(checks.get(target), () ->
-                remainingPause(attempt).isPresent() ? Optional.empty() : Optional.of(checkAndCount(attempt, check)));
-        return atOnce.orElseGet(() -> checkInTurn(attempt, check));
+    public <T> Optional<T> attempt(String target, String client, Admission request, Supplier<Optional<T>> check) {
+        return request.runAs(RequestClass.PASSWORD, () -> checkNowOrInTurn(new Try(target, client), request, check));
     }
 
-    /** Only the oldest try of each address queues for the target, so addresses take turns. */
-    private <T> Optional<T> checkInTurn(Try attempt, Supplier<Optional<T>> check) {
-        addWaiting(attempt);
+    private <T> Optional<T> checkNowOrInTurn(Try attempt, Admission request, Supplier<Optional<T>> check) {
+        Lock lock = checks.get(attempt.target());
+        lock.lock();  // or concurrent guesses would all pass before the first of them is counted
         try {
-            return holding(turnsWithinAddress.get(attempt), () -> holding(turns.get(attempt.target()), () -> {
-                sleeper.sleep(remainingPause(attempt).orElse(0L));
+            if (remainingPause(attempt).isEmpty()) {
                 return checkAndCount(attempt, check);
-            }));
+            }
         } finally {
-            removeWaiting(attempt);
+            lock.unlock();
+        }
+        FairQueue.Ticket turn = turns.get(attempt.target()).enter(attempt.client());
+        try {
+            request.awaitWithoutPlace(() -> awaitTurnAndPause(turn, attempt, request));
+            return checkAndCount(attempt, check);
+        } finally {
+            turn.release();
+        }
+    }
+
+    private void awaitTurnAndPause(FairQueue.Ticket turn, Try attempt, Admission request) {
+        long start = System.nanoTime();
+        boolean hasTurn = turn.awaitWhile(() -> {
+            request.requireNotCancelled();
+            return System.nanoTime() - start < MAX_WAIT.toNanos();
+        });
+        if (!hasTurn) {
+            throw LOCKED_OUT.because("there were several wrong passwords, and other tries are waiting; try again in "
+                    + MAX_PAUSE.toSeconds() + " seconds", MAX_PAUSE);
+        }
+        if (!sleeper.sleep(Duration.ofMillis(remainingPause(attempt).orElse(0L)))) {
+            throw BUSY.because("the node is stopping", MAX_PAUSE);
         }
     }
 
@@ -129,38 +143,5 @@ public final class PasswordThrottle {
             long passed = Duration.between(Instants.instant(row, 2), now).toMillis();
             return Math.max(0, pause - Math.max(0, passed));  // the clock of another node may be ahead
         }, attempt.counter(), now.minus(MEMORY), FREE_FAILURES);
-    }
-
-    private synchronized void addWaiting(Try attempt) {
-        long ofAddress = waiting.stream().filter(other -> other.client().equals(attempt.client())).count();
-        if (waiting.size() >= MAX_WAITING || ofAddress >= MAX_WAITING_PER_ADDRESS
-                || Collections.frequency(waiting, attempt) >= MAX_WAITING_PER_ADDRESS_AND_TARGET) {
-            throw LOCKED_OUT.because("there were several wrong passwords, and other tries are waiting; try again in "
-                    + MAX_PAUSE.toSeconds() + " seconds", MAX_PAUSE);
-        }
-        waiting.add(attempt);
-    }
-
-    private synchronized void removeWaiting(Try attempt) {
-        waiting.remove(attempt);
-    }
-
-    private static <T> T holding(Lock lock, Work<T> work) {
-        try {
-            lock.lockInterruptibly();
-            try {
-                return work.run();
-            } finally {
-                lock.unlock();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw BUSY.because("the server is stopping", MAX_PAUSE, e);
-        }
-    }
-
-    /** The cache forgets a lock that no thread refers to. */
-    private static <K> LoadingCache<K, Lock> fairLocks() {
-        return Caffeine.newBuilder().weakValues().executor(Runnable::run).build(key -> new ReentrantLock(true));
     }
 }

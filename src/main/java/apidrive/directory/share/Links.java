@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.gate.Admission;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
@@ -84,8 +85,8 @@ public final class Links {
     }
 
     /** Whether this is the password of the link. Waits and throws like {@link PasswordThrottle#attempt}. */
-    public boolean isPassword(Open open, String password, String client) {
-        return throttle.attempt("link " + open.share().id(), client,
+    public boolean isPassword(Open open, String password, String client, Admission request) {
+        return throttle.attempt("link " + open.share().id(), client, request,
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
     }
 

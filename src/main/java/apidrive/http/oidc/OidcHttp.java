@@ -26,13 +26,11 @@ public final class OidcHttp implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_ANSWER_BYTES = 512 << 10;  // 1,000 groups with the longest names, in base64
     private static final int MAX_RUNNING = 8;
-    private static final int MAX_WAITING = 32;  // a provider that hangs holds no more workers than these two numbers
     private static final int MAX_QUOTE = 300;  // characters
 
     /** A company's provider often has a private address, and only administrators choose it. */
     private final CloudHttp http = new CloudHttp(true, InetAddress::getAllByName, TIMEOUT, MAX_RUNNING);
-    private final Bulkhead bulkhead =
-            new Bulkhead(MAX_RUNNING, MAX_WAITING, "too many sign-ins wait for the provider", TIMEOUT);
+    private final Bulkhead bulkhead = new Bulkhead(MAX_RUNNING, "too many sign-ins wait for the provider");
 
     /** Returns an answer of any status. */
     HTTPResponse send(HTTPRequest request) {

@@ -48,6 +48,7 @@ public final class RouteTable {
         /api/drive/{storage/*,encryption/*}         jax-rs    own      light     read    any-case no-store directory
         /api/drive/{webhooks/*,groups/*,review/*}   jax-rs    own      light     read    any-case no-store directory
         /api/drive/favourites/*                     jax-rs    own      light     read    any-case no-store directory
+        /api/drive/{sign-on,sign-on/complete}       jax-rs    own      password  none    no-store directory
         /api/drive/sign-on/*                        jax-rs    own      light     none    no-store directory
         /api/drive/join                             jax-rs    own      light     none    no-store directory
         /accounts/{login/*,logout}                  jax-rs    own      light     read    no-store directory

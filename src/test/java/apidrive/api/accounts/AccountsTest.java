@@ -32,6 +32,7 @@ import apidrive.directory.secret.Secret;
 import apidrive.directory.secret.TokenText;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -137,8 +138,8 @@ class AccountsTest {
             Sql.exists(lock, "SELECT FROM directory.sign_in_failure FOR UPDATE");  // so the first try does not end
             List<CompletableFuture<Integer>> tries = Stream.generate(() -> CompletableFuture.supplyAsync(
                     () -> signIn(ofColleague, "victim", PASSWORD).status(), task -> new Thread(task).start()))
-                    .limit(4).toList();
-            Awaitility.await().until(() -> tries.stream().anyMatch(CompletableFuture::isDone));
+                    .limit(50).toList();  // more than their address has places in the gate
+            Awaitility.await().until(() -> TestThreads.in("PasswordThrottle.checkNowOrInTurn").size() >= 50);
 
             signIn(ofBoth, "victim", PASSWORD).is(200);
             signIn(stranger, "colleague", PASSWORD).is(200);
@@ -146,7 +147,7 @@ class AccountsTest {
             return tries;
         });
 
-        assertThat(waiting).map(CompletableFuture::join).containsExactlyInAnyOrder(200, 200, 200, 429);
+        assertThat(waiting).map(CompletableFuture::join).containsOnly(200);
     }
 
     @Test

@@ -12,14 +12,12 @@ import static apidrive.testing.TestFactor.ROUTE;
 import static apidrive.testing.TestFiles.createLink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
 import apidrive.directory.provider.ProviderLinks;
 import apidrive.directory.provider.Providers;
@@ -30,6 +28,8 @@ import apidrive.testing.Slapd;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFactor;
+import apidrive.testing.TestThreads;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Setting up LDAP, and signing in with it. */
@@ -224,16 +224,16 @@ class LdapSignInIT extends Company {
     }
 
     @Test
-    void a_server_that_hangs_holds_only_twelve_sign_ins() {
+    void sign_ins_wait_for_a_slow_server_without_a_refusal() {
         slapd.person(base, "nora");
         save();
         LdapSignIn source = new LdapSignIn(database, new Providers(database, masterKey), node::now);
         slapd.signal("STOP");
-        CompletableFuture<?>[] attempts = IntStream.range(0, 13).mapToObj(any -> CompletableFuture.supplyAsync(
+        CompletableFuture<?>[] attempts = IntStream.range(0, 40).mapToObj(any -> CompletableFuture.supplyAsync(
                 () -> source.verify("nora", "wrong", null), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new);
         try {
-            assertThatThrownBy(CompletableFuture.anyOf(attempts)::join).cause().matches(Problem.BUSY::matches);
+            Awaitility.await().until(() -> TestThreads.in("Bulkhead.acquire").size() > 20);
         } finally {
             slapd.signal("CONT");
             CompletableFuture.allOf(attempts).exceptionally(failure -> null).join();

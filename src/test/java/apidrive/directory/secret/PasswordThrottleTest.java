@@ -1,8 +1,6 @@
 package apidrive.directory.secret;
 
-import static apidrive.common.problem.Problem.LOCKED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -15,7 +13,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
+import apidrive.common.gate.Admission;
 import apidrive.directory.RowsOnly;
+import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,10 +28,11 @@ class PasswordThrottleTest extends RowsOnly {
     private final List<Thread> threads = new ArrayList<>();
     private volatile CountDownLatch endOfPauses = new CountDownLatch(0);
     private volatile Instant now = Instant.parse("2026-01-01T12:00:00Z");
-    private final PasswordThrottle throttle = new PasswordThrottle(runner, () -> now, millis -> {
-        pauses.add(millis);
-        endOfPauses.await();
-        now = now.plusMillis(millis);
+    private final PasswordThrottle throttle = new PasswordThrottle(runner, () -> now, pause -> {
+        pauses.add(pause.toMillis());
+        Uninterruptibles.awaitUninterruptibly(endOfPauses);
+        now = now.plus(pause);
+        return true;
     });
 
     @AfterEach
@@ -88,34 +89,32 @@ class PasswordThrottleTest extends RowsOnly {
     void concurrent_guesses_gain_nothing_and_addresses_take_turns() throws InterruptedException {
         endOfPauses = new CountDownLatch(1);
         IntStream.range(0, 40).forEach(number -> start("ada", GUESSER, false));
-        awaitWaiting(3);
+        awaitWaiting(35);
         assertThat(checked).hasSize(5);
         checked.clear();
 
         start("ada", OFFICE, true);
-        awaitWaiting(4);
+        awaitWaiting(36);
         endTries();
 
-        assertThat(checked).containsExactly(GUESSER, OFFICE, GUESSER, GUESSER);
+        assertThat(checked).startsWith(GUESSER, OFFICE, GUESSER, GUESSER);
     }
 
     @Test
-    void few_tries_wait_for_each_address_and_in_all() {
+    void after_five_typos_a_whole_office_gets_in_with_one_pause() throws InterruptedException {
         endOfPauses = new CountDownLatch(1);
-        List<String> names = List.of("ada", "ben", "cy", "dan", "eve");
-        names.forEach(name -> guessFiveTimes(name, GUESSER));
+        guessFiveTimes("link", OFFICE);
+        IntStream.range(0, 40).forEach(number -> start("link", OFFICE, true));
+        awaitWaiting(40);
 
-        names.forEach(name -> start(name, GUESSER, false));
-        awaitWaiting(4);
-        IntStream.range(0, 20).forEach(number -> start("ada", "198.51.100." + number, false));
-        awaitWaiting(PasswordThrottle.MAX_WAITING);
+        endTries();
 
-        assertThatThrownBy(() -> attempt("ada", GUESSER, true)).matches(LOCKED_OUT::matches);
-        assertThat(attempt("bystander", GUESSER, true)).isTrue();
+        assertThat(checked).hasSize(45);
+        assertThat(pauses).filteredOn(pause -> pause > 0).containsExactly(1_000L);
     }
 
     private boolean attempt(String target, String client, boolean isRight) {
-        return throttle.attempt(target, client, () -> {
+        return throttle.attempt(target, client, Admission.NONE, () -> {
             checked.add(client);
             return Optional.of(target).filter(any -> isRight);
         }).isPresent();
@@ -135,6 +134,6 @@ class PasswordThrottleTest extends RowsOnly {
     private void awaitWaiting(int count) {
         await().untilAsserted(() -> assertThat(threads).filteredOn(Thread::isAlive).hasSize(count).allSatisfy(thread ->
                 assertThat(thread.getStackTrace()).extracting(StackTraceElement::getMethodName)
-                        .contains("checkInTurn", "park")));
+                        .contains("awaitTurnAndPause")));
     }
 }

@@ -51,7 +51,8 @@ class FairnessIT {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "open-network", "false"));
+        node = TestNode.start(
+                Map.of("trusted-proxies", "127.0.0.1", "transfer-wait", "PT1H", "open-network", "false"));
         administrator = TestAccounts.administrator(node);
         ada = TestAccounts.invite(administrator, "ada");
         eve = newColleague("eve");

@@ -14,6 +14,7 @@ import apidrive.directory.account.Sessions;
 import apidrive.directory.right.Right;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.form.Form;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
@@ -44,7 +45,8 @@ record TokenRoutes(AuthParts parts) {
         call.requireSameOrigin();
         Input input = Input.of(call);
         return parts.passwords().signIn(input.required("username", "email", "name"), input.required("password"),
-                Optional.empty(), parts.authenticator().device(call.request(), kind), account -> false);
+                Optional.empty(), parts.authenticator().device(call.request(), kind), account -> false,
+                RequestScope.admission(call.request()));
     }
 
     /** Ends the client's session, or revokes the token that it sent. */
