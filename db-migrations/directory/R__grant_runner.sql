@@ -53,16 +53,16 @@ GRANT SELECT, INSERT, DELETE ON directory.accepted_bucket TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.webhook TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.lifecycle TO "${runner}";
 GRANT SELECT, INSERT ON directory.lifecycle_rule TO "${runner}";
-GRANT SELECT, INSERT, UPDATE ON directory.row_usage TO "${runner}";
 GRANT USAGE, UPDATE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.pending_release, directory.unknown_pin, directory.deletion_pause,
-      directory.released_pin, directory.release_count, directory.running_time TO "${runner}";
+      directory.released_pin, directory.running_time TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.block TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.claim_pin(uuid) TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.object_pin, directory.upload TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON directory.owner_usage, directory.leased_chunks TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ledger, directory.ledger_difference, directory.leased_chunks TO
+      "${runner}";
 
 GRANT SELECT, INSERT, DELETE ON directory.dtfc_switch TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dtfc_tombstone, directory.dtfc_name, directory.hifadhi_instance TO

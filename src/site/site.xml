@@ -54,7 +54,8 @@
       <item name="LDAP and Active Directory" href="ldap.html"/>
       <item name="After a break-in" href="break-in.html"/>
       <item name="Security" href="security.html"/>
-      <item name="What limits the database" href="limits.html"/>
+      <item name="Limits" href="limits.html"/>
+      <item name="How large the database gets" href="database-size.html"/>
       <item name="Public access" href="write-access.html"/>
       <item name="Strangers" href="strangers.html"/>
       <item name="Backup" href="backup.html"/>

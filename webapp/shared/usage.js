@@ -1,14 +1,14 @@
 // How full a space is: a line, a bar and its legend.
 
 import { el } from './dom.js';
-import { bytes, plural } from './format.js';
+import { bytes, count, plural } from './format.js';
 
 const PARTS = { Files: 'Files', Outside: 'Stored elsewhere' };
 const BEYOND_QUOTA = { Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads' };
 export const HISTORY_CUT = 'Some versions or deleted files were removed early to make room. '
   + 'Those that were in use for the shortest time went first.';
 const NEARLY_FULL = 0.9;
-const ROWS_SHOWN_FROM = 0.75;
+const FILES_SHOWN_FROM = 0.75;
 
 /** `space` is a QuotaUsage of the API. `action` is one or more optional buttons. */
 export function usage(space, action) {
@@ -27,7 +27,7 @@ export function usage(space, action) {
     el('ul', {},
       parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
         `${PARTS[part]} ${bytes(space[part])}`))),
-    history(space), space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space),
+    history(space), space.FileCount >= FILES_SHOWN_FROM * space.MaxFiles && fileCount(space),
     action && el('p', { class: 'actions' }, action));
 }
 
@@ -40,8 +40,7 @@ function history(space) {
 }
 
 /** Few spaces ever come near this second limit, so it appears only then. */
-function rows({ RowBytes: used, RowLimit: limit }) {
-  return el('p', {}, el('b', {}, `${Math.min(100, Math.floor(100 * used / limit))}%`),
-    ' of the room for names, versions, links and recent changes is used. ',
-    used >= limit && 'Nothing can be added. ', 'To make room, delete files or have the storage limit raised.');
+function fileCount({ FileCount: files, MaxFiles: limit }) {
+  return el('p', {}, el('b', {}, count(files)), ` of ${plural(limit, 'file')}, with folders and versions. `,
+    files >= limit && 'Nothing can be added. ', 'To make room, empty the trash or ask an administrator.');
 }

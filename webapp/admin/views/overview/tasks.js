@@ -1,7 +1,7 @@
 // What an administrator should do although the drive may be healthy, in the form of problems.js.
 
 import * as api from '../../api.js';
-import { bytes, plural } from '../../format.js';
+import { bytes, count, plural } from '../../format.js';
 import { edit } from '../people/dialogs.js';
 
 const NEARLY_FULL = 0.9;
@@ -12,7 +12,7 @@ export const tasksOf = ({ setup = [], owners = [], spaces = [] }, tools) => [
   ...setup.map(setupMistake),
   ...(owners.length > 0 ? [keptForOthers(owners)] : []),
   ...spaces.filter((space) => isNearlyFull(space.Used, space.Quota)).map((space) => spaceFull(space, tools)),
-  ...spaces.filter((space) => isNearlyFull(space.RowBytes, space.RowLimit)).map((space) => rowsFull(space, tools)),
+  ...spaces.filter((space) => isNearlyFull(space.FileCount, space.MaxFiles)).map(manyFiles),
 ];
 
 const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
@@ -37,12 +37,11 @@ const spaceFull = ({ Name, Used, Quota }, tools) => ({
   actions: [makeRoom(Name, tools)],
 });
 
-const rowsFull = ({ Name, RowBytes, RowLimit }, tools) => ({
-  key: `rows ${Name}`,
-  title: `The space “${Name}” has ${RowBytes >= RowLimit ? 'no' : 'little'} room for more files`,
-  text: `Its names, versions, links and recent changes take ${bytes(RowBytes)} of ${bytes(RowLimit)}. `
-    + 'This room depends on the storage limit.',
-  actions: [makeRoom(Name, tools), ['What to do', '../docs/limits.html#the-rows-of-a-space']],
+const manyFiles = ({ Name, FileCount, MaxFiles }) => ({
+  key: `files ${Name}`,
+  title: `The space “${Name}” has ${FileCount >= MaxFiles ? 'no' : 'little'} room for more files`,
+  text: `It has ${count(FileCount)} files, folders and versions, and may have ${count(MaxFiles)}.`,
+  actions: [['Raise the limit', '#settings/rules']],
 });
 
 const makeRoom = (name, tools) => (PUBLIC_SPACES.includes(name) ? ['Show files', `#files/${name}/`]

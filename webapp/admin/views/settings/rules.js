@@ -32,6 +32,9 @@ export const rules = {
         'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
       quotaField('Storage limit of new accounts and groups in GB', policy.DefaultQuota,
         'Without a limit, one account can fill the drive.'),
+      field('Most files of one account or group', {
+        name: 'maxFiles', type: 'number', min: 1, max: 1e15, required: true, value: policy.MaxFiles,
+      }, 'Folders, earlier versions and the trash count too.'),
       group('PeopleAddStores', 'Clouds, computers and webhooks', checkbox('stores', policy.PeopleAddStores,
         'People can keep their files in their own clouds and computers, and add webhooks',
         'Otherwise only administrators add these.')),
@@ -47,6 +50,7 @@ export const rules = {
         PublicAccess: values.access,
         Registration: 'registration' in values,
         DefaultQuota: quotaOf(values),
+        MaxFiles: Number(values.maxFiles),
         PeopleAddStores: 'stores' in values,
         PublicBuckets: 'buckets' in values,
         MaxRetentionDays: Number(values.retention),

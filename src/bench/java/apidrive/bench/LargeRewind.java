@@ -49,8 +49,9 @@ record LargeRewind(Testbed testbed) implements Section {
               FROM directory.entry, generate_series(1, 2) AS number, sha256(int8send(2 * entry + number)) AS hash
              WHERE version = 2""";
     private static final String QUOTA = """
-            UPDATE directory.space SET quota = 100000000000, used = %1$d, stored = 2 * %1$d, parts = 0
-             WHERE name = 'ada'""".formatted(FILES);
+            UPDATE directory.space SET quota = 100000000000 WHERE name = 'ada';
+            TRUNCATE directory.ledger, directory.ledger_difference;
+            INSERT INTO directory.ledger SELECT * FROM directory.recount()""";
 
     @Override
     public List<String> names() {

@@ -30,7 +30,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.CopyReportJob;
 import apidrive.directory.Directory;
-import apidrive.directory.RowCountJob;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.access.AcceptedBuckets;
@@ -59,7 +58,6 @@ import apidrive.directory.log.ChangeFeed;
 import apidrive.directory.log.FoldJob;
 import apidrive.directory.log.LogSearch;
 import apidrive.directory.news.NewsMailJob;
-import apidrive.directory.owner.ChangeLimits;
 import apidrive.directory.owner.StagedObjects;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
@@ -139,7 +137,7 @@ final class DriveModule implements AutoCloseable {
         Function<Database, Directory> directoryOn = tables -> new Directory(tables,
                 () -> context.directory().connection().identity().id(), context.clock(),
                 config.directory().restoreWindow(), network::requireUniqueIdentity,
-                new ChangeLimits(objects.owners().limits()), disk::room);
+                (connection, owner) -> objects.owners().limits().check(connection, owner, 0), disk::room);
         this.directory = directoryOn.apply(database);
         this.listing = new Listing(database);
         NetworkCapacity capacity = objects.owners().networkCapacity();
@@ -196,7 +194,6 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new TextIndexJob(lock.database(), services, texts, disk)));
         jobs.add(lock.guard(new RewindJob(directory, lock.database())));
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
-        jobs.add(lock.guard(new RowCountJob(lock.database(), objects.owners().overQuota()::spaces)));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));

@@ -42,7 +42,7 @@ final class DtfcModule implements AutoCloseable {
         this.context = context;
         this.switches = new MethodSwitches(context.directoryDatabase());
         this.tombstones = new Tombstones(context.directoryDatabase(),
-                owner -> connection -> storage.objects().owners().limits().check(connection, owner, false, -1));
+                owner -> connection -> storage.objects().owners().limits().check(connection, owner, 0));
         this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
         UploadHandler uploads = new UploadHandler(drives, contents, new CopyRules(settings.copies()), authenticator);
         DownloadHandler downloads = new DownloadHandler(drives, storage.objects().responder(), parsers);

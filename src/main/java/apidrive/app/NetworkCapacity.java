@@ -17,7 +17,6 @@ import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.sql.Disk;
 import apidrive.common.wire.NodeId;
 
 /** Estimates the room for files from the slots of the reachable nodes. */
@@ -28,14 +27,9 @@ record NetworkCapacity(Membership membership, ClusterView view, ChunkService chu
         return forWrites(chunks.slots());
     }
 
-    /** Like {@link #get}, but without the free slots of this node for which its disk has no room. */
-    Capacity limitedBy(Disk disk) {
-        return forWrites(chunks.slots().limitedTo(disk.room().orElse(Long.MAX_VALUE)));
-    }
-
     /**
-     * Returns the capacity for deleting history, or data within a quota, when room is short. It counts all slots, so
-     * that adding a small node deletes neither. Empty while a node is unreachable, which may have the free slots.
+     * Returns the capacity for deleting history when room is short. It counts all slots, so that adding a small node
+     * deletes none. Empty while a node is unreachable, which may have the free slots.
      */
     Optional<Capacity> ifComplete() {
         return isComplete() ? Optional.of(Capacity.of(nodes(chunks.slots()), settings.copies(), 1)) : Optional.empty();

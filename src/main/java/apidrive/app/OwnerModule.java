@@ -2,7 +2,6 @@ package apidrive.app;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import apidrive.api.admin.drive.OutsideDataResource;
 import apidrive.api.admin.drive.StrangerResource;
@@ -20,12 +19,9 @@ import apidrive.directory.owner.StrangersRemoval;
 import apidrive.directory.policy.Policies;
 import apidrive.http.limit.ClientLimits;
 import apidrive.object.owner.AccessCheckJob;
-import apidrive.object.owner.DeletedDataJob;
-import apidrive.object.owner.OverQuotaJob;
 import apidrive.object.owner.OwnerCountJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.OwnerUsage;
-import apidrive.object.owner.PeerUploads;
 import apidrive.object.owner.StrangersShare;
 
 /** The part of a node that limits what accounts and addresses store outside private spaces. */
@@ -35,8 +31,6 @@ final class OwnerModule {
     private final LeaseOwners leases;
     private final OwnerUsage usage;
     private final StrangersShare share;
-    private final DeletedDataJob deleted;
-    private final OverQuotaJob overQuota;
     private final OwnerLimits limits;
     private final AccessCheckJob accessChecks;
     private volatile long capacity;
@@ -54,21 +48,12 @@ final class OwnerModule {
         this.share = new StrangersShare(context.config().clients().anonymousShare(),
                 () -> policies.current().isClaimed(), clients::isLifted, () -> capacity);
         BooleanSupplier isDirectoryUp = context.directory().connection()::isUp;
-        this.deleted =
-                new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network, network::ifComplete);
-        this.overQuota =
-                new OverQuotaJob(context.directoryDatabase(), isDirectoryUp, () -> network.limitedBy(context.disk()));
-        this.limits = new OwnerLimits(share, leases, new PeerUploads(membership.view(), membership.client()), usage,
-                deleted, overQuota, isDirectoryUp);
+        this.limits = new OwnerLimits(share, leases, usage, isDirectoryUp);
         this.accessChecks = new AccessCheckJob(isDirectoryUp);
     }
 
     OwnerLimits limits() {
         return limits;
-    }
-
-    OverQuotaJob overQuota() {
-        return overQuota;
     }
 
     NetworkCapacity networkCapacity() {
@@ -80,7 +65,7 @@ final class OwnerModule {
     }
 
     List<PeerRoute> routes() {
-        return Stream.concat(leases.routes().stream(), limits.routes().stream()).toList();
+        return leases.routes();
     }
 
     List<Object> resources(Directory directory) {
@@ -98,8 +83,6 @@ final class OwnerModule {
 
     void start(JobRunner jobs) {
         jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
-        jobs.start(deleted);
-        jobs.start(overQuota);
         jobs.start(accessChecks);
     }
 }

@@ -27,9 +27,4 @@ public record Slots(long total, long used) {
     public long free() {
         return Math.max(0, total - used);
     }
-
-    /** Returns these slots with at most {@code freeBytes} free. The other free ones count as used. */
-    public Slots limitedTo(long freeBytes) {
-        return new Slots(total, Math.max(used, total - freeBytes / Chunk.MAX_BYTES));
-    }
 }

@@ -21,8 +21,10 @@ public enum Action {
     TRANSFER,
     /** A COPY or MOVE of WebDAV onto an existing file or folder. */
     REPLACE,
-    /** Starts or aborts a multipart upload, or adds a part to it. */
+    /** Starts a multipart upload, or adds a part to it. */
     UPLOAD,
+    /** Deletes a multipart upload, or a part of it. */
+    ABORT,
     LOCK,
     /** Refreshes or releases a WebDAV lock. */
     CHANGE_LOCK,
@@ -52,7 +54,7 @@ public enum Action {
      */
     boolean isExclusive(FilePath path) {
         return switch (this) {
-            case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, TOUCH, SHARE, UNSHARE, READ, ANNOTATE, TAG -> false;
+            case WRITE, CREATE, COPY, UPLOAD, ABORT, CHANGE_LOCK, TOUCH, SHARE, UNSHARE, READ, ANNOTATE, TAG -> false;
             case MOVE, TRASH, DELETE, PRUNE, TRANSFER -> path.isFolder();
             case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE, REWIND -> true;
         };
@@ -65,13 +67,17 @@ public enum Action {
     boolean isAllowedIfEncrypted() {
         return switch (this) {
             case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, PRUNE, TRANSFER, REPLACE, UPLOAD, LOCK,
-                    CHANGE_LOCK, TOUCH -> true;
+                    ABORT, CHANGE_LOCK, TOUCH -> true;
             case SHARE, ANNOTATE, TAG, RETAG, CONFIGURE -> false;
             case UNSHARE, READ, REWIND -> true;
         };
     }
 
-    boolean isDeletion() {
-        return this == TRASH || this == DELETE || this == PURGE;
+    /** Whether the action only removes something. No limit refuses it, not even a full disk. */
+    boolean isRemoval() {
+        return switch (this) {
+            case TRASH, DELETE, PURGE, PRUNE, UNSHARE, ABORT, CHANGE_LOCK -> true;
+            default -> false;
+        };
     }
 }

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.owner.Owner;
 import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
+import apidrive.directory.log.ChangeTable;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.move.Renames;
@@ -52,22 +52,19 @@ public final class Change {
     private final EncryptionRule encryption;
     private final Map<FilePath, LockedPath> lockedEarly = new HashMap<>();
     private final List<PendingRows> pending = new ArrayList<>();
-    private final AddedRows rows;
-    private final List<Owner> ownersOfMoved = new ArrayList<>();
-    private Quota.Growth growth = Quota.Growth.NONE;
+    private long addedBytes;
 
     /**
      * @param own    the connection; empty in a shared transaction
      * @param locked the paths that the transaction has locked for this change
      */
     Change(Optional<Connection> own, boolean isExclusive, Caller caller, ChangeTime time, EncryptionRule encryption,
-            List<LockedPath> locked, DiskLimit diskLimit) {
+            List<LockedPath> locked) {
         this.own = own;
         this.isExclusive = isExclusive;
         this.caller = caller;
         this.time = time;
         this.encryption = encryption;
-        this.rows = new AddedRows(diskLimit);
         locked.forEach(path -> lockedEarly.put(path.path(), path));
     }
 
@@ -88,9 +85,9 @@ public final class Change {
         return isExclusive;
     }
 
-    /** What the change has stored and freed. */
-    Quota.Growth growth() {
-        return growth;
+    /** The bytes by which the current files of a private space have grown; negative if they have shrunk. */
+    long addedBytes() {
+        return addedBytes;
     }
 
     /** The rows that a shared transaction has yet to write. */
@@ -100,7 +97,7 @@ public final class Change {
 
     void write(PendingRows more) throws SQLException {
         if (own.isPresent()) {
-            count(more.write(own.get(), time));
+            more.write(own.get(), time);
         } else {
             pending.add(more);
         }
@@ -120,24 +117,9 @@ public final class Change {
         return early;
     }
 
-    /** Counts the parts of unfinished uploads; {@code bytes} is negative if parts were removed. */
-    public void addParts(long bytes) {
-        growth = growth.plus(Quota.Growth.ofParts(bytes));
-    }
-
-    /** Counts contents; {@code bytes} is negative if they were deleted. */
-    public void addStored(long bytes) {
-        growth = growth.plus(Quota.Growth.ofStored(bytes));
-    }
-
-    /** Counts files that begin to use the quota of a private space; {@code bytes} is negative if they stop. */
+    /** Counts files that become current in a private space; {@code bytes} is negative if they stop being so. */
     public void addUsed(long bytes) {
-        growth = growth.plus(Quota.Growth.ofUsed(bytes));
-    }
-
-    /** The rows that this transaction adds. Code that inserts rows without this class counts them there. */
-    public AddedRows rows() {
-        return rows;
+        addedBytes += bytes;
     }
 
     public Instant releaseAt() {
@@ -155,9 +137,6 @@ public final class Change {
     public void addContent(int space, VersionDraft draft) throws SQLException {
         requireContent(draft.object().label(), draft.metadata());
         write(new PendingRows(space).insert(new ContentRows.NewContent(draft, caller.owner())));
-        addStored(draft.object().size());
-        rows.add(1);
-        draft.inline().ifPresent(bytes -> rows.addRewritten(bytes.data().length));
     }
 
     /** Deletes a locked file with all its versions. */
@@ -167,23 +146,16 @@ public final class Change {
     }
 
     private long usedBy(LockedPath entry) throws SQLException {
-        if (!entry.hasQuota() || entry.path().isPublic()) {
+        if (entry.path().isPublic()) {
             return 0;
         }
         return entry.version().isPresent() && !entry.hasOlderVersions() ? entry.version().get().object().size()
-                : Quota.usedBy(connection(), entry.found().space(), entry.found().last());
+                : Ledger.usedBy(connection(), entry.found().space(), entry.found().last());
     }
 
-    /** Moves an entry into a folder, and counts its new key. Fails if the folder has an entry with this key. */
+    /** Moves an entry into a folder. Fails if the folder has an entry with this key. */
     void move(long entry, Found folder, String key) throws SQLException {
-        EntryRows.move(connection(), folder.space(), entry, folder.last(), key, now()).ifPresent(ownersOfMoved::add);
-        rows.addName(key);
-        rows.addPlace(folder.path());
-    }
-
-    /** The owners of the public entries that this transaction has moved or restored. They pay for the new names. */
-    public List<Owner> ownersOfMoved() {
-        return ownersOfMoved;
+        EntryRows.move(connection(), folder.space(), entry, folder.last(), key, now());
     }
 
     /** Deletes a folder that is {@linkplain EntryRows#isEmpty empty}. */
@@ -201,7 +173,7 @@ public final class Change {
     public void deleteUnusedFolders(List<EntryPath> folders) throws SQLException {
         if (!folders.isEmpty()) {
             write(new PendingRows(folders.get(0).space()).deleteUnusedFolders(
-                    folders.stream().map(folder -> new UnusedFolders.Left(folder, caller, rows)).toList()));
+                    folders.stream().map(folder -> new UnusedFolders.Left(folder, caller)).toList()));
         }
     }
 
@@ -221,8 +193,6 @@ public final class Change {
         }
         write(new PendingRows(target.space()).moveToTrash(
                 new TrashRows.NewItem(target.entry(), target.path(), caller, Optional.ofNullable(endsAt), isMoved)));
-        rows.add(1, target.path().toString());
-        rows.addPlace(target.path());
     }
 
     /**
@@ -231,7 +201,7 @@ public final class Change {
      */
     public void leaveInTrash(ChangeTarget source) throws SQLException {
         moveToTrash(source, null, true);
-        rows.addRewrittenRows(Renames.endShares(connection(), source.space(), source.entry()));
+        Renames.endShares(connection(), source.space(), source.entry());
     }
 
     /**
@@ -239,13 +209,13 @@ public final class Change {
      * the file is deleted, and the result is false.
      */
     public boolean deleteVersion(int space, long file, int version) throws SQLException {
-        addUsed(-Quota.usedBy(connection(), space, file));
+        addUsed(-Ledger.usedBy(connection(), space, file));
         deleteHistory(space, file, version);
         if (!EntryRows.setNewestVersion(connection(), space, file)) {
             EntryRows.delete(connection(), space, List.of(file), now());
             return false;
         }
-        addUsed(Quota.usedBy(connection(), space, file));
+        addUsed(Ledger.usedBy(connection(), space, file));
         return true;
     }
 
@@ -268,7 +238,7 @@ public final class Change {
     public void log(List<Event> events) throws SQLException {
         if (!events.isEmpty()) {
             write(new PendingRows(events.get(0).target().space())
-                    .log(events.stream().map(event -> rows.addLog(caller, event)).toList()));
+                    .log(events.stream().map(event -> new ChangeTable.Row(caller, event)).toList()));
         }
     }
 
@@ -337,7 +307,6 @@ public final class Change {
         for (long entry : target.newEntries()) {
             FilePath next = path.first(entries.size());
             created.insert(new EntryRows.NewEntry(entry, entries.get(entries.size() - 1), next, caller));
-            rows.addEntry(path, next.key());
             entries.add(entry);
         }
         write(created);
@@ -364,7 +333,6 @@ public final class Change {
         if (!ended.isEmpty()) {  // otherwise the change needs no connection
             LockRows.delete(connection(), locked.found().space(), ended);
         }
-        rows.addDeletion(locked.path());
         return new ChangeTarget(locked);
     }
 
@@ -407,11 +375,6 @@ public final class Change {
         if (EntryRows.find(connection(), folder.space(), folder.last(), path.key()).isPresent()) {
             throw exists(path);
         }
-    }
-
-    void count(FileRows.Deleted deleted) {
-        addStored(-deleted.bytes());
-        rows.addRewrittenRows(deleted.rows());
     }
 
     Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {

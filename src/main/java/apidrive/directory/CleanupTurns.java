@@ -13,7 +13,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
-import apidrive.directory.history.Quota;
 
 /**
  * Lets spaces take turns in a job that deletes expired rows; in a public space, each owner gets a turn. So neither a
@@ -26,10 +25,10 @@ public final class CleanupTurns {
     public record Turn(int space, String name, String owner) {
     }
 
-    /** Deletes a limited number of rows in a locked space; returns how this changes its counters. */
+    /** Deletes a limited number of rows in a locked space. */
     @FunctionalInterface
     public interface Batch {
-        Quota.Growth delete(Connection connection, Turn turn, Instant now) throws SQLException;
+        void delete(Connection connection, Turn turn, Instant now) throws SQLException;
     }
 
     private final Database database;
@@ -77,12 +76,12 @@ public final class CleanupTurns {
      * Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. Throws NO_FREE_SLOT
      * if the disk is exhausted, because a deletion also adds rows, for the history and for its releases.
      */
-    public void runUnlessLocked(String space, Database.Work<Quota.Growth> deletion) {
+    public void runUnlessLocked(String space, Database.Step deletion) {
         database.run(connection -> {
             room = DirectoryRoom.read(connection);
             room.requireNotExhausted();
             if (SpaceLock.acquireSoon(connection, space)) {
-                Quota.add(connection, space, deletion.on(connection));
+                deletion.on(connection);
             }
         });
     }

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
@@ -36,7 +37,7 @@ public final class Directory {
     private final Database database;
     private final Supplier<NodeId> id;
     private final InstantSource clock;
-    private final DiskLimit diskLimit;
+    private final LongSupplier diskRoom;
     private final Transactions transactions;
 
     /** What a transaction without a result does. */
@@ -48,35 +49,27 @@ public final class Directory {
     /** A directory that does not limit what owners store in public spaces, and does not know its disk. */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
             Runnable beforeChange) {
-        this(database, id, clock, restoreWindow, beforeChange, (change, action) -> { }, () -> Long.MAX_VALUE);
+        this(database, id, clock, restoreWindow, beforeChange, (connection, owner) -> { }, () -> Long.MAX_VALUE);
     }
 
     /**
      * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
-     * @param diskRoom      see {@link DiskLimit#room}
+     * @param diskRoom      returns the bytes of {@link #room}
      */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
             Runnable beforeChange, Transactions.OwnerCheck ownerCheck, LongSupplier diskRoom) {
         this.id = id;
         this.database = database;
         this.clock = clock;
-        this.diskLimit = new DiskLimit(diskRoom);
-        this.transactions = new Transactions(database, clock, restoreWindow, diskLimit, beforeChange, ownerCheck);
+        this.diskRoom = diskRoom;
+        this.transactions = new Transactions(database, clock, restoreWindow, this::room, beforeChange, ownerCheck);
     }
 
-    /** The limit because of which changes can throw NO_FREE_SLOT. */
-    public DiskLimit diskLimit() {
-        return diskLimit;
-    }
-
-    /**
-     * Waits until the caller may write rows of this size without a {@link #change}, and counts them like those of one.
-     * Call it outside a transaction. Throws BUSY and NO_FREE_SLOT.
-     */
-    public void admitWrite(Caller caller, long bytes) {
-        transactions.admitWrite(caller, bytes);
+    /** The room on the directory's disk. While it is full, all changes but deletions throw NO_FREE_SLOT. */
+    public DirectoryRoom room() {
+        return new DirectoryRoom(diskRoom.getAsLong());
     }
 
     /** Returns a pin for the chunks of a new file. */
@@ -109,7 +102,7 @@ public final class Directory {
                 condition.require(Optional.empty());
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
-            transactions.requireRoom(connection, path.space(), caller);
+            transactions.requireRoom(Action.WRITE, caller);
             return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, file)
                     : Spaces.quotaBound(connection, path.space());
         });
@@ -126,10 +119,7 @@ public final class Directory {
                 LockedVersions.requireMovable(connection, source.space(), source.last());
             }
             FolderRows.requirePathsFit(connection, source.space(), source.last(), path, to);
-            diskLimit.require(Action.COPY, caller);
-            if (path.isFolder() && diskLimit.isLow()) {
-                diskLimit.requireRoomForBulk(FolderRows.copiedBytes(connection, source));
-            }
+            transactions.requireRoom(Action.COPY, caller);
             return source;
         });
     }
@@ -142,11 +132,6 @@ public final class Directory {
     /** Returns the {@link #settings} of the space of an account, or of one of its groups; empty for other spaces. */
     public Optional<SpaceSettings> settingsOfOwn(String space, UUID account) {
         return Spaces.settingsOfOwn(database, space, account);
-    }
-
-    /** Returns the quota of a space in bytes; 0 if it has none, or has been deleted. */
-    public long quota(String space) {
-        return Spaces.quota(database, space);
     }
 
     /** Writes a file, and creates the folders that are missing. */
@@ -255,7 +240,6 @@ public final class Directory {
                 throw MALFORMED.because("this is the current version; restore another one first, or delete the file");
             }
             change.deleteVersion(file.space(), file.last(), number);
-            change.rows().addDeletion(path);
             change.log(Action.PRUNE, EntryPath.of(file));
         });
     }

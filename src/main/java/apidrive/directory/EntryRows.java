@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.directory.history.Places;
 import apidrive.directory.right.Caller;
@@ -52,7 +51,7 @@ public final class EntryRows {
             UPDATE directory.entry
                SET moved_at = CASE WHEN parent = ? THEN moved_at ELSE now() END, parent = ?, key = ?,
                    placed_at = GREATEST(?::timestamptz, placed_at, created_at)
-             WHERE space = ? AND entry = ? RETURNING owner""".formatted(Places.SAVE);
+             WHERE space = ? AND entry = ?""".formatted(Places.SAVE);
     private static final String DELETE = """
             WITH leaving AS (DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?) RETURNING *),
             saved AS (%s)
@@ -159,14 +158,10 @@ public final class EntryRows {
         return Sql.run(connection, SET_EXPLICIT, isExplicit, space, folder, isExplicit) > 0;
     }
 
-    /**
-     * Moves an entry with everything in it, and returns its owner; empty in a private space. Fails if the folder has
-     * an entry with this key.
-     */
-    static Optional<Owner> move(Connection connection, int space, long entry, long parent, String key, Instant now)
+    /** Moves an entry with everything in it. Fails if the folder has an entry with this key. */
+    static void move(Connection connection, int space, long entry, long parent, String key, Instant now)
             throws SQLException {
-        return Sql.first(connection, MOVE, row -> Optional.ofNullable(row.getString(1)), space, entry, now, parent,
-                parent, key, now, space, entry).flatMap(id -> id.map(Owner::of));
+        Sql.run(connection, MOVE, space, entry, now, parent, parent, key, now, space, entry);
     }
 
     /** Deletes files and empty folders. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +84,7 @@ public final class FileRows {
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
      * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, its payer, the bytes that it
-     * keeps, the bytes that it frees in its space, and whether it is only the id of an inline content. The two sizes
-     * differ for a content that lists parts.
+     * keeps, and whether it is only the id of an inline content.
      */
     private static final String DELETE_CONTENT = """
             WITH deleted AS (
@@ -92,14 +92,14 @@ public final class FileRows {
                  WHERE space = ? AND content = ANY (?)
                    AND NOT EXISTS (SELECT FROM directory.version
                                     WHERE version.space = content.space AND version.content = content.content)
-                RETURNING space, content, size, multipart_tag, inline IS NOT NULL AS is_inline, COALESCE(payer,
-                          (SELECT 'space ' || name FROM directory.space WHERE space.space = content.space)) AS payer),
+                RETURNING space, content, size, multipart_tag, inline IS NOT NULL AS is_inline,
+                          COALESCE(payer, 'space ' || space) AS payer),
             parts AS (
                 DELETE FROM directory.part USING deleted
                  WHERE multipart_tag IS NOT NULL AND part.space = deleted.space AND part.content = deleted.content
                 RETURNING pin, deleted.payer, part.size)
-            SELECT content, payer, CASE WHEN multipart_tag IS NULL THEN size ELSE 0 END, size, is_inline FROM deleted
-             UNION ALL SELECT pin, payer, size, 0, false FROM parts""";
+            SELECT content, payer, CASE WHEN multipart_tag IS NULL THEN size ELSE 0 END, is_inline FROM deleted
+             UNION ALL SELECT pin, payer, size, false FROM parts""";
 
     /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
@@ -201,21 +201,18 @@ public final class FileRows {
     }
 
     /** Deletes the oldest versions of a public file that exceed the space's limit. */
-    static Deleted deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
-        return release(connection, space,
+    static void deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
+        release(connection, space,
                 Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, space, entry, space), releaseAt);
     }
 
-    /** How many versions, contents and parts were deleted, and the bytes that this has freed. */
-    public record Deleted(int rows, long bytes) {
-    }
-
-    /** Deletes at most {@code limit} versions of these files, but no current one. */
-    static Deleted deleteOlder(Connection connection, int space, List<Long> entries, int limit, Instant releaseAt)
+    /** Deletes at most {@code limit} versions of these files, but no current one; returns how many. */
+    static int deleteOlder(Connection connection, int space, List<Long> entries, int limit, Instant releaseAt)
             throws SQLException {
         List<UUID> contents = Sql.rows(connection, DELETE_OLDER, FileRows::content, space,
                 connection.createArrayOf("bigint", entries.toArray()), limit);
-        return release(connection, space, contents, releaseAt);
+        release(connection, space, contents, releaseAt);
+        return contents.size();
     }
 
     /**
@@ -223,31 +220,28 @@ public final class FileRows {
      * deletion of their pieces for {@code releaseAt}, unless another space uses them. {@code contents} has one for
      * each deleted version.
      */
-    public static Deleted release(Connection connection, int space, List<UUID> contents,
+    public static void release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
         List<UUID> large = contents.size() < 2 ? List.of() : Sql.rows(connection, WITH_MANY_PARTS, FileRows::content,
                 connection.createArrayOf("uuid", contents.toArray()), space);
         Set<UUID> alone = new TreeSet<>(large);
-        Deleted sum = releaseTogether(connection, space,
+        releaseTogether(connection, space,
                 contents.stream().filter(content -> !alone.contains(content)).toList(), releaseAt);
         for (UUID content : alone) {
-            Deleted more = releaseTogether(connection, space, List.of(content), releaseAt);
-            sum = new Deleted(sum.rows() + more.rows(), sum.bytes() + more.bytes());
+            releaseTogether(connection, space, List.of(content), releaseAt);
         }
-        return new Deleted(contents.size() + sum.rows(), sum.bytes());
     }
 
-    /** The result counts contents and parts, but no versions. */
-    private static Deleted releaseTogether(Connection connection, int space, List<UUID> contents, Instant releaseAt)
+    private static void releaseTogether(Connection connection, int space, List<UUID> contents, Instant releaseAt)
             throws SQLException {
         if (contents.isEmpty()) {
-            return new Deleted(0, 0);
+            return;
         }
-        Map<UUID, Long> released = new HashMap<>();
+        Set<UUID> released = new HashSet<>();
         List<PendingReleases.Deleted> pins = new ArrayList<>();
         Array all = connection.createArrayOf("uuid", contents.toArray());
         pins.addAll(deleteContents(connection, space, all, released));
-        if (!released.keySet().containsAll(contents)
+        if (!released.containsAll(contents)
                 && !Sql.rows(connection, LOCK_CONTENT, FileRows::content, space, all).isEmpty()) {
             // If two transactions delete the last two versions, each still sees the other's version. So the second one
             // checks again.
@@ -255,15 +249,14 @@ public final class FileRows {
         }
         PieceSets.retire(connection, space, pins.stream().map(PendingReleases.Deleted::pin).toList(), releaseAt);
         PendingReleases.addUnlessShared(connection, pins, releaseAt);
-        return new Deleted(released.size(), released.values().stream().mapToLong(Long::longValue).sum());
     }
 
-    /** Returns the pins to release. Puts the bytes that each content and part frees into {@code freed}. */
+    /** Returns the pins to release. Adds each deleted content and part to {@code deleted}. */
     private static List<PendingReleases.Deleted> deleteContents(Connection connection, int space, Array contents,
-            Map<UUID, Long> freed) throws SQLException {
+            Set<UUID> deleted) throws SQLException {
         return Sql.rows(connection, DELETE_CONTENT, row -> {
-            freed.put(content(row), row.getLong(4));
-            return row.getBoolean(5) ? null : PendingReleases.Deleted.of(row);
+            deleted.add(content(row));
+            return row.getBoolean(4) ? null : PendingReleases.Deleted.of(row);
         }, space, contents).stream().filter(Objects::nonNull).toList();
     }
 

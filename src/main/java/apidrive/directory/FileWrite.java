@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.common.name.FileName;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.move.Renames;
@@ -87,8 +87,8 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
             change.log(List.of(Event.of(Action.MOVE, document).from(EntryPath.of(folder, backupKey, file)),
                     Event.of(Action.COPY, backup).from(document)));
         } else {
-            change.rows().addRewrittenRows(Renames.takeBack(connection, folder.space(), file));
-            change.addUsed(Quota.usedBy(connection, folder.space(), file));
+            Renames.takeBack(connection, folder.space(), file);
+            change.addUsed(Ledger.usedBy(connection, folder.space(), file));
         }
         return new WrittenVersion(replace(target, file, old), true, document);
     }
@@ -112,13 +112,12 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
         change.write(new PendingRows(space).replace(row, isRetiring));
         change.addUsed(version.object().size() - (isRetiring ? old.object().size() : 0));
         if (target.path().isPublic()) {
-            change.count(FileRows.deleteOld(change.connection(), space, file, change.releaseAt()));
+            FileRows.deleteOld(change.connection(), space, file, change.releaseAt());
         }
         return version;
     }
 
     private VersionRows.NewVersion row(FilePath path, long file, FileVersion version) {
-        change.rows().addVersion(version);
         return new VersionRows.NewVersion(file, version, s3, change.caller().account(), change.caller().sender(),
                 change.caller().ownerId(path));
     }

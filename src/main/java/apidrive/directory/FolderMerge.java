@@ -37,12 +37,10 @@ final class FolderMerge {
                  WHERE space = ? AND parent = ?
                    AND (SELECT entry FROM directory.entry
                          WHERE space = child.space AND parent = ? AND key = child.key) IS NULL),
-            saved AS (%s),
-            moved AS (
-                UPDATE directory.entry
-                   SET parent = ?, moved_at = now(), placed_at = GREATEST(?::timestamptz, placed_at, created_at)
-                 WHERE space = ? AND entry = ANY (ARRAY(SELECT entry FROM leaving)))
-            SELECT COALESCE(sum(%s), 0) FROM leaving""".formatted(Places.SAVE, RowUsage.PLACE_BYTES);
+            saved AS (%s)
+            UPDATE directory.entry
+               SET parent = ?, moved_at = now(), placed_at = GREATEST(?::timestamptz, placed_at, created_at)
+             WHERE space = ? AND entry = ANY (ARRAY(SELECT entry FROM leaving))""".formatted(Places.SAVE);
     private static final String NEXT_CHILD =
             "SELECT entry, key FROM directory.entry WHERE space = ? AND parent = ? AND key > ? ORDER BY key LIMIT 1";
 
@@ -62,24 +60,17 @@ final class FolderMerge {
      * subfolder gets a row in the log too, because its recipients do not see the row of a folder above it.
      */
     static void run(Change change, long deleted, Found present) throws SQLException {
-        merge(change, deleted, present);
-    }
-
-    private static void merge(Change change, long deleted, Found present) throws SQLException {
         Connection connection = change.connection();
         int space = present.space();
         present.require(Right.ADD);
         change.requireUnlocked(space, present.path());
-        long placeBytes = Sql.first(connection, MOVE_CHILDREN, row -> row.getLong(1), space, deleted, present.last(),
-                change.now(), present.last(), change.now(), space).orElseThrow();
-        change.rows().addRewritten(placeBytes);  // the entries themselves are about as large
-        change.rows().addText(present.path().isPublic() ? 0 : placeBytes);
-        change.rows().addPlace(present.path());  // of the deleted folder
+        Sql.run(connection, MOVE_CHILDREN, space, deleted, present.last(), change.now(), present.last(), change.now(),
+                space);
         change.log(Action.RESTORE, EntryPath.of(present));
         Optional<Child> child = childAfter(connection, space, deleted, "");
         while (child.isPresent()) {
             String key = child.get().key();
-            merge(change, child.get().entry(), change.folder(present.path().child(key)));
+            run(change, child.get().entry(), change.folder(present.path().child(key)));
             child = childAfter(connection, space, deleted, key);
         }
         EntryRows.delete(connection, space, List.of(deleted), change.now());

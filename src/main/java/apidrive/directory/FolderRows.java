@@ -12,7 +12,7 @@ import java.util.Optional;
 import apidrive.common.name.FileName;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -41,12 +41,7 @@ public final class FolderRows {
                        SELECT FROM directory.right_in_force AS granted
                         WHERE granted.space = ? AND granted.entry = below.entry AND subject = ANY (?) AND may_delete)
                  LIMIT 1) AS not_owned""";
-    private static final String COUNT = BELOW + """
-
-            SELECT count(*), count(version), sum(octet_length(key)),
-                   sum((SELECT %s FROM directory.version WHERE space = ? AND entry = counted.entry
-                         ORDER BY version DESC LIMIT 1))
-              FROM (SELECT * FROM below LIMIT ?) AS counted""".formatted(RowUsage.VERSION_TEXTS);
+    private static final String COUNT = BELOW + "SELECT count(*) FROM (SELECT FROM below LIMIT ?) AS counted";
     /**
      * Finds an entry below a folder whose path would have too many names (true) or bytes (false). It visits only
      * folders, and reads the files of those that are so close to a limit that one name could exceed it.
@@ -96,10 +91,6 @@ public final class FolderRows {
             SELECT space, number, uploader, false, true, true, true, true, true
               FROM given, numbered WHERE uploader IS NOT NULL""";
 
-    /** The entries of a tree, the files among them, and the bytes of their texts. */
-    private record Size(long entries, long files, long textBytes) {
-    }
-
     private FolderRows() {
     }
 
@@ -124,18 +115,6 @@ public final class FolderRows {
         }
     }
 
-    /** Returns the bytes of the rows in a copy of a folder, as far as one copy can go. */
-    static long copiedBytes(Connection connection, Found folder) throws SQLException {
-        Size size = size(connection, folder);
-        return (size.entries() + size.files()) * RowUsage.ROW_BYTES + size.textBytes();
-    }
-
-    private static Size size(Connection connection, Found folder) throws SQLException {
-        return Sql.first(connection, COUNT, row -> new Size(row.getLong(1), row.getLong(2),
-                RowUsage.NAME_COPIES * row.getLong(3) + row.getLong(4)),
-                folder.space(), folder.last(), folder.space(), folder.space(), MAX_COPIED + 1).orElseThrow();
-    }
-
     /** Throws MALFORMED if something in an entry would have a path with too many names or bytes at {@code to}. */
     static void requirePathsFit(Connection connection, int space, long entry, FilePath to) throws SQLException {
         if (!to.isFolder()) {
@@ -156,15 +135,12 @@ public final class FolderRows {
      */
     static long copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
-        Size size = size(change.connection(), source);
-        if (size.entries() > MAX_COPIED) {
+        if (queryLong(change.connection(), COUNT, source.space(), source.last(), source.space(), MAX_COPIED + 1)
+                > MAX_COPIED) {
             throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
                     + " files and folders must be copied in parts");
         }
         requirePathsFit(change.connection(), source.space(), source.last(), source.path(), to);
-        long rights = caller.uploader(to) == null ? 0 : size.entries();
-        change.rows().requireRoom(change.connection(), to.space(), caller, size.entries() + size.files() + rights,
-                size.textBytes());
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
                 folder.last(), to.key(), change.now(), caller.uploader(to), caller.ownerId(to),
                 caller.account().orElse(null));
@@ -172,7 +148,7 @@ public final class FolderRows {
         long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key())
                 .orElseThrow(() -> PathLookup.notFound(source.path()));  // deleted meanwhile with its last S3 key
         requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);
-        change.addUsed(Quota.usedBy(change.connection(), folder.space(), copy));
+        change.addUsed(Ledger.usedBy(change.connection(), folder.space(), copy));
         return copy;
     }
 

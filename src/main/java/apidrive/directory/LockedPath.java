@@ -32,7 +32,7 @@ import apidrive.directory.right.Rights;
  * @param hasAcl           whether the current version has an S3 ACL
  * @param wasRenamed       whether a file of this name has just got a temporary one, so that a write may be a save
  */
-public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption, boolean hasQuota,
+public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption,
         boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed) {
     private static final String LOCK = """
             SELECT %s, owner.*,
@@ -49,7 +49,7 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                        AND key = missing_keys[1] AND is_backup AND until > ? LIMIT 1) AS was_renamed
               FROM %s
              CROSS JOIN LATERAL (SELECT entries[cardinality(entries)]) AS deepest (last)
-              LEFT JOIN LATERAL (SELECT key_id, quota IS NOT NULL AS has_quota, s3_history,
+              LEFT JOIN LATERAL (SELECT key_id, s3_history,
                                         'account ' || account = ANY (own_subjects) AS is_member,
                                         'manager ' || account = ANY (own_subjects) AS is_manager
                                    FROM directory.space WHERE space = found.space LIMIT 1) AS owner ON true"""
@@ -75,7 +75,7 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
 
     private static LockedPath read(PathState state, ResultSet row, Caller caller) throws SQLException {
         return new LockedPath(state, Sql.list(row, "new_entries", Long.class),
-                EncryptionRule.of(row.getBytes("key_id")), row.getBoolean("has_quota"),
+                EncryptionRule.of(row.getBytes("key_id")),
                 row.getBoolean("is_manager") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
                 row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"));
     }

@@ -21,12 +21,6 @@ final class LockedVersions {
             SELECT left(key, -1), refusal
               FROM directory.space JOIN directory.entry USING (space), directory.lock_refusal(space, entry) AS refusal
              WHERE name = ? AND has_object_lock AND refusal IS NOT NULL LIMIT 1""";
-    private static final String RETAINED_BYTES = """
-            SELECT sum(%s) FROM directory.files_below(?, ?) AS file, LATERAL (
-                   SELECT * FROM directory.version WHERE space = ? AND entry = file OFFSET 0) AS version
-             WHERE retain_until > now()""".formatted(RowUsage.VERSION_BYTES);
-    private static final String HAS_DEFAULT_RETENTION =
-            "SELECT FROM directory.entry WHERE space = ? AND entry = ? AND default_lock_mode IS NOT NULL";
 
     private LockedVersions() {
     }
@@ -47,12 +41,6 @@ final class LockedVersions {
         if (refusal.isPresent()) {
             throw OBJECT_LOCKED.because(refusal.get());
         }
-    }
-
-    /** Returns the bytes of the rows that a trigger has just rewritten, because an entry entered a bucket. */
-    static long retainedBytes(Connection connection, int space, long bucket, long entry) throws SQLException {
-        return !Sql.exists(connection, HAS_DEFAULT_RETENTION, space, bucket) ? 0
-                : Sql.first(connection, RETAINED_BYTES, row -> row.getLong(1), space, entry, space).orElseThrow();
     }
 
     /** Throws OBJECT_LOCKED if a space has a locked version. */

@@ -43,10 +43,6 @@ public final class MoveOrCopy {
             change.requireUnlocked(folder.space(), folder.path());
             FolderRows.requirePathsFit(change.connection(), source.space(), source.entry(), from, newPath);
             change.move(source.entry(), folder, newPath.key());
-            if (!folder.path().isTop() && !newPath.first(1).contains(from)) {
-                change.rows().addRewritten(LockedVersions.retainedBytes(change.connection(), folder.space(),
-                        folder.entries().get(1), source.entry()));
-            }
         } else if (holder.get().row().entry() == source.entry()) {
             return newPath;
         } else {

@@ -104,7 +104,7 @@ final class PendingRows {
      * Writes the rows; a kind without rows costs no statement. If another transaction has taken a name or deleted a
      * folder meanwhile, a constraint fails, and {@link apidrive.common.sql.Database} retries the transaction.
      */
-    FileRows.Deleted write(Connection connection, ChangeTime time) throws SQLException {
+    void write(Connection connection, ChangeTime time) throws SQLException {
         Instant now = time.now();
         ContentRows.insert(connection, space, contents, now);
         EntryRows.insert(connection, space, entries, now);
@@ -114,11 +114,10 @@ final class PendingRows {
         List<UUID> unused = new ArrayList<>(unusedContents);
         unused.addAll(VersionRows.delete(connection, space, deletedVersions));
         unused.addAll(VersionRows.deleteAll(connection, space, deletedFiles));
-        FileRows.Deleted deleted = FileRows.release(connection, space, unused, time.releaseAt());
+        FileRows.release(connection, space, unused, time.releaseAt());
         EntryRows.delete(connection, space, deletedFiles, now);
         TrashRows.add(connection, space, trashed, now);
         ChangeTable.add(connection, log, now);
         ChangeTable.add(connection, UnusedFolders.delete(connection, space, leftFolders, time.clock()), now);
-        return deleted;
     }
 }

@@ -6,13 +6,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import apidrive.common.batch.Combiner;
 import apidrive.common.sql.Database;
@@ -20,7 +18,7 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Request;
 import apidrive.directory.connection.UnconfirmedReads;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +46,6 @@ final class SharedTransactions {
         private final Change.Work<T> work;
         private final Optional<UnconfirmedReads> reads = UnconfirmedReads.current();
         private Optional<Supplier<T>> outcome = Optional.empty();
-        private long writtenBytes;
 
         Queued(Action action, List<Request> requests, Change.Work<T> work) {
             this.action = action;
@@ -59,10 +56,6 @@ final class SharedTransactions {
         /** Returns the result, or throws the error of the change; empty if it needs a transaction of its own. */
         Optional<Supplier<T>> outcome() {
             return outcome;
-        }
-
-        long writtenBytes() {
-            return writtenBytes;
         }
 
         /** Returns whether the rows of the change are to be written. */
@@ -90,17 +83,12 @@ final class SharedTransactions {
     private final Database database;
     private final InstantSource clock;
     private final Duration restoreWindow;
-    private final RowLimit rowLimit;
-    private final DiskLimit diskLimit;
     private final Combiner<Queued<?>> combiner = new Combiner<>(MAX_PATHS, MAX_WAIT);
 
-    SharedTransactions(Database database, InstantSource clock, Duration restoreWindow, RowLimit rowLimit,
-            DiskLimit diskLimit) {
+    SharedTransactions(Database database, InstantSource clock, Duration restoreWindow) {
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
-        this.rowLimit = rowLimit;
-        this.diskLimit = diskLimit;
     }
 
     /** Returns when a transaction with this change has ended. Throws if this thread gets no connection. */
@@ -115,12 +103,12 @@ final class SharedTransactions {
         boolean isCommitted = false;
         Optional<RuntimeException> outage = Optional.empty();
         try (UnconfirmedReads.Others others = UnconfirmedReads.forOthers()) {
-            rowLimit.inTransaction(database, (connection, charges) -> {
+            database.inTransaction(connection -> {
                 if (batch.isEmpty()) {
                     batch.addAll(waiting.get());
                     batch.forEach(queued -> queued.reads.ifPresent(others::add));
                 }
-                return TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> write(same, charges, space, batch));
+                return TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> write(same, space, batch));
             });
             isCommitted = true;
         } catch (RuntimeException e) {
@@ -139,41 +127,34 @@ final class SharedTransactions {
         outage.ifPresent(failure -> batch.forEach(queued -> queued.fail(failure)));  // it may have committed
     }
 
-    private Void write(Connection connection, RowLimit.Charges charges, String space, List<Queued<?>> batch)
-            throws SQLException {
+    private Void write(Connection connection, String space, List<Queued<?>> batch) throws SQLException {
         SpaceLock.acquireForSeveral(connection, space);
         ChangeTime time = ChangeTime.start(clock, restoreWindow);
         List<Request> requests = batch.stream().flatMap(queued -> queued.requests.stream()).toList();
         Map<Request, LockedPath> paths = LockedPath.lock(connection, requests, time.now());
-        Map<Queued<?>, Change> accepted = decide(batch, paths, time);
-        LockedPath any = paths.values().iterator().next();
-        PendingRows rows = new PendingRows(any.found().space());
-        accepted.values().forEach(change -> change.pending().forEach(rows::addAll));
-        FileRows.Deleted deleted = rows.write(connection, time);
-        if (any.hasQuota()) {
-            Quota.add(connection, space, Stream.concat(accepted.values().stream().map(Change::growth),
-                    Stream.of(Quota.Growth.ofStored(-deleted.bytes()))).toList());
-        }
-        for (Map.Entry<Queued<?>, Change> one : accepted.entrySet()) {
-            charges.add(connection, one.getValue(), space, one.getKey().action);
-            one.getKey().writtenBytes = one.getValue().rows().writtenBytes();
+        List<Change> accepted = decide(batch, paths, time);
+        PendingRows rows = new PendingRows(paths.values().iterator().next().found().space());
+        accepted.forEach(change -> change.pending().forEach(rows::addAll));
+        rows.write(connection, time);
+        if (!accepted.isEmpty()) {
+            Ledger.charge(connection, space, accepted.stream().map(Change::addedBytes).toList());
         }
         return null;
     }
 
-    private Map<Queued<?>, Change> decide(List<Queued<?>> batch, Map<Request, LockedPath> paths, ChangeTime time)
+    private List<Change> decide(List<Queued<?>> batch, Map<Request, LockedPath> paths, ChangeTime time)
             throws SQLException {
-        Map<Queued<?>, Change> accepted = new LinkedHashMap<>();
+        List<Change> accepted = new ArrayList<>();
         Set<FilePath> claimed = new HashSet<>();
         for (Queued<?> queued : batch) {
             queued.outcome = Optional.empty();
             List<LockedPath> own = queued.requests.stream().map(paths::get).toList();
             List<FilePath> claims = own.stream().map(LockedPath::claim).toList();
             Change change = new Change(Optional.empty(), false, queued.requests.get(0).caller(), time,
-                    own.get(0).encryption(), own, diskLimit);
+                    own.get(0).encryption(), own);
             if (claims.stream().noneMatch(claimed::contains) && queued.decide(change)) {
                 claimed.addAll(claims);
-                accepted.put(queued, change);
+                accepted.add(change);
             }
         }
         return accepted;

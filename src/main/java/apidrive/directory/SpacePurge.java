@@ -2,14 +2,13 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 
 /** Deletes all that a private space contains, for good. It only marks the rows for {@link TrashCleanupJob}. */
 public final class SpacePurge {
-    private static final String FIND = "SELECT space, quota FROM directory.space WHERE name = ?";
+    private static final String FIND = "SELECT space FROM directory.space WHERE name = ?";
     private static final String END_SHARES = """
             DELETE FROM directory.right
              WHERE (space, entry, subject) IN (SELECT space, entry, subject FROM directory.share WHERE space = ?)""";
@@ -35,9 +34,6 @@ public final class SpacePurge {
             UPDATE directory.entry SET parent = folder.entry FROM roots, folder
              WHERE entry.space = roots.space AND parent = top""";
 
-    private record Row(int space, Optional<Long> quota) {
-    }
-
     private SpacePurge() {
     }
 
@@ -47,14 +43,13 @@ public final class SpacePurge {
     public static boolean start(Connection connection, String name) throws SQLException {
         SpaceLock.acquire(connection, name, true);
         LockedVersions.requireNoneIn(connection, name);
-        Row found = Sql.first(connection, FIND,
-                row -> new Row(row.getInt(1), Optional.ofNullable(row.getObject(2, Long.class))), name).orElseThrow();
-        Sql.run(connection, END_SHARES, found.space());
-        Sql.run(connection, END_REWIND, found.space(), found.space());
-        if (Sql.run(connection, END_TRASH, found.space()) + Sql.run(connection, TRASH_ALL, found.space()) == 0) {
+        int space = Sql.first(connection, FIND, row -> row.getInt(1), name).orElseThrow();
+        Sql.run(connection, END_SHARES, space);
+        Sql.run(connection, END_REWIND, space, space);
+        if (Sql.run(connection, END_TRASH, space) + Sql.run(connection, TRASH_ALL, space) == 0) {
             return false;
         }
-        Quota.set(connection, name, found.quota());  // counts anew
+        Ledger.clear(connection, space);
         return true;
     }
 }

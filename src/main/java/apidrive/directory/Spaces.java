@@ -12,16 +12,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-import apidrive.cluster.release.PendingReleases;
 import apidrive.common.batch.Bulkhead;
-import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
 import apidrive.directory.history.History;
-import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.GroupRole;
 import apidrive.directory.right.Subjects;
@@ -31,7 +28,7 @@ import apidrive.directory.store.Stores;
 import com.google.common.math.LongMath;
 
 /**
- * The rows of {@code space}: creation, settings, and the use of the {@link Quota}. Static methods run in the caller's
+ * The rows of {@code space}: creation, settings, and the use of the quota. Static methods run in the caller's
  * transaction. A node has one instance, which limits its scans. Thread-safe.
  */
 public final class Spaces {
@@ -39,8 +36,8 @@ public final class Spaces {
 
     private static final String CREATE = """
             WITH created AS (
-                INSERT INTO directory.space (name, account, quota, used, stored, parts)
-                SELECT ?, account, default_quota, default_quota * 0, default_quota * 0, default_quota * 0
+                INSERT INTO directory.space (name, account, quota)
+                SELECT ?, account, default_quota
                   FROM directory.account LEFT JOIN directory.policy ON true WHERE account = ?
                 RETURNING space),
             top AS (
@@ -71,11 +68,15 @@ public final class Spaces {
                  steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted))
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
     private static final String ROOM = """
-            SELECT quota IS NULL, quota - used - directory.used_outside(account), %s
-              FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
-            .formatted(RowUsage.COLUMNS);
-    private static final String QUOTA =
-            "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
+            SELECT quota - directory.used_bytes(space, account) FROM directory.space
+             WHERE name = ? AND quota IS NOT NULL""";
+    /** The peak keeps a lower quota from removing the history that the space has. */
+    private static final String SET_QUOTA = """
+            UPDATE directory.space
+               SET quota = ?, peak = (directory.balance('space ' || space)).stored_bytes,
+                   peak_until = now() + make_interval(days => history_days)
+             WHERE name = ?""";
+    private static final String QUOTA = "SELECT quota FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     private static final String SETTINGS = """
             SELECT history_days, copies, compresses, s3_history, search_in_contents
               FROM directory.space WHERE name = ?""";
@@ -105,23 +106,21 @@ public final class Spaces {
               JOIN directory.space USING (account) JOIN directory.account USING (account)
              ORDER BY account <> ?, space.name""";
     private static final String USAGE = History.WITH_VERSIONS + """
-            SELECT is_group, quota,
-                   CASE WHEN account IS NULL THEN (SELECT sum(size) FROM directory.content WHERE space = chosen.space)
-                        ELSE (SELECT sum(size) FROM kept WHERE until IS NULL) END,
-                   (SELECT sum(size) FROM directory.part WHERE space = chosen.space AND upload IS NOT NULL),
-                   directory.used_outside(account), sums.*, %s, history_days,
-                   CASE WHEN history_cut_at > horizon THEN history_cut_at END, %s
-              FROM chosen LEFT JOIN directory.account USING (account) LEFT JOIN directory.row_usage USING (space),
+            SELECT is_group, quota, current_bytes, unfinished_bytes, directory.used_outside(account), sums.*, %s,
+                   history_days, CASE WHEN history_cut_at > horizon THEN history_cut_at END, files,
+                   (SELECT max_files FROM directory.policy)
+              FROM chosen LEFT JOIN directory.account USING (account), directory.balance('space ' || space),
                    LATERAL (SELECT sum(size) FILTER (WHERE NOT is_trash), sum(size) FILTER (WHERE is_trash)
-                              FROM history WHERE account IS NOT NULL) AS sums"""
-            .formatted(History.BUDGET, RowUsage.COLUMNS);
+                              FROM history WHERE account IS NOT NULL) AS sums""".formatted(History.BUDGET);
 
     /**
      * The quota of a space, and the bytes of its files and unfinished uploads. {@code outside} is what its account has
      * stored elsewhere: public files, objects, chunks and resumable uploads.
+     *
+     * @param fileCount its files, folders and earlier versions, also in the trash; {@code maxFiles} is their limit
      */
     public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long uploads, long outside,
-            HistoryUsage history, RowUsage rows) {
+            HistoryUsage history, long fileCount, long maxFiles) {
         /** All bytes that count against the quota. */
         public long used() {
             return files + outside;
@@ -157,8 +156,8 @@ public final class Spaces {
         return scan(() -> database.inTransactionByIndex(connection -> Sql.first(connection, USAGE, row ->
                 new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
                         row.getLong(4), row.getLong(5), new HistoryUsage(row.getLong(6), row.getLong(7),
-                        row.getLong(8), row.getInt(9), Instants.nullable(row, 10)), RowUsage.of(row)), null, name)))
-                .orElseThrow(() -> unknown(name));
+                        row.getLong(8), row.getInt(9), Instants.nullable(row, 10)), row.getLong(11), row.getLong(12)),
+                null, name))).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */
@@ -182,8 +181,7 @@ public final class Spaces {
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
         database.run(connection -> {
-            SpaceLock.acquire(connection, name, true);
-            if (!Quota.set(connection, name, quota)) {
+            if (Sql.run(connection, SET_QUOTA, quota.orElse(null), name) == 0) {
                 throw unknown(name);
             }
             Audit.recordSuccess(connection, actor, "set-quota",
@@ -202,10 +200,6 @@ public final class Spaces {
 
     static Optional<SpaceSettings> settingsOfOwn(Database database, String name, UUID account) {
         return database.first(OWN_SETTINGS, Spaces::read, name, account, account);
-    }
-
-    static long quota(Database database, String name) {
-        return database.first(QUOTA, row -> row.getLong(1), name).orElse(0L);
     }
 
     /** Returns the lowest setting for copies under which files in chunks may have been stored. Throws NOT_FOUND. */
@@ -250,8 +244,7 @@ public final class Spaces {
     }
 
     /**
-     * Deletes a space. Frees the deleted bytes beyond its quota, because no job can limit them afterwards. Throws
-     * OBJECT_LOCKED, and FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
+     * Deletes a space. Throws OBJECT_LOCKED, and FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
      */
     public static void delete(Connection connection, String name) throws SQLException {
         SpaceLock.acquire(connection, name, true);
@@ -261,11 +254,6 @@ public final class Spaces {
                     + "delete them first");
         }
         MultipartRows.deleteAll(connection, name);
-        Sql.each(connection, QUOTA, row -> {
-            for (Owner payer : List.of(Owner.ofSpace(name), Owner.ofAccount(row.getObject(2, UUID.class)))) {
-                PendingReleases.expedite(connection, payer, row.getLong(1), Instant.EPOCH);
-            }
-        }, name);
         Stores.removeAll(connection, name);
         Sql.run(connection, DELETE, name);
     }
@@ -282,17 +270,10 @@ public final class Spaces {
         return remainingQuota(connection, file.found().path().space(), freed);
     }
 
-    /**
-     * Returns how many bytes the quota allows for a write that frees {@code freed}, and at least that many. Throws
-     * QUOTA_EXCEEDED if the space has no room for rows.
-     */
+    /** Returns how many bytes the quota allows for a write that frees {@code freed}, and at least that many. */
     public static long remainingQuota(Connection connection, String name, long freed) throws SQLException {
-        return Sql.first(connection, ROOM, row -> {
-            if (RowUsage.of(row).isFull()) {
-                throw RowUsage.exceeded();
-            }
-            return row.getBoolean(1) ? Long.MAX_VALUE : LongMath.saturatedAdd(Math.max(0, row.getLong(2)), freed);
-        }, name).orElse(Long.MAX_VALUE);
+        return Sql.first(connection, ROOM, row -> LongMath.saturatedAdd(Math.max(0, row.getLong(1)), freed), name)
+                .orElse(Long.MAX_VALUE);
     }
 
     /**

@@ -10,22 +10,21 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
-import apidrive.common.batch.RowWriter;
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.PathLookup.Request;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /**
  * Runs the transactions of the directory, with what each needs before and after its work: the lock of the space, the
- * time limit, and the checks of quota, rows and write rate. Thread-safe.
+ * time limit, and the checks of the disk and the {@link Ledger}. Thread-safe.
  */
 public final class Transactions {
     /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
@@ -37,86 +36,71 @@ public final class Transactions {
         void on(Change source, Change target) throws SQLException;
     }
 
-    /** The limits of those who pay for stored bytes. Methods throw QUOTA_EXCEEDED if one has stored too much. */
+    /** Runs last in each change of a public space. Throws QUOTA_EXCEEDED if the caller has stored too much. */
     @FunctionalInterface
     public interface OwnerCheck {
-        /** Runs last in each change of a public space. */
-        void on(Change change, Action action) throws SQLException;
-
-        /** Runs before the transaction in which a space gets files from another. May wait, and throw BUSY. */
-        default void beforeTransferTo(String space, Owner client) {
-        }
+        void on(Connection connection, Owner caller) throws SQLException;
     }
 
     private final Database database;
     private final InstantSource clock;
     private final Duration restoreWindow;
-    private final RowLimit rowLimit = new RowLimit();
-    private final DiskLimit diskLimit;
+    private final Supplier<DirectoryRoom> room;
     private final Runnable beforeChange;
     private final OwnerCheck ownerCheck;
-    private final WriteBudget writeBudget = new WriteBudget();
     private final SharedTransactions shared;
 
-    Transactions(Database database, InstantSource clock, Duration restoreWindow, DiskLimit diskLimit,
+    Transactions(Database database, InstantSource clock, Duration restoreWindow, Supplier<DirectoryRoom> room,
             Runnable beforeChange, OwnerCheck ownerCheck) {
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
-        this.diskLimit = diskLimit;
+        this.room = room;
         this.beforeChange = beforeChange;
         this.ownerCheck = ownerCheck;
-        this.shared = new SharedTransactions(database, clock, restoreWindow, rowLimit, diskLimit);
+        this.shared = new SharedTransactions(database, clock, restoreWindow);
     }
 
-    /** Refuses an upload before its bytes arrive, if the disk or the space has no room for its rows. */
-    void requireRoom(Connection connection, String space, Caller caller) throws SQLException {
-        diskLimit.require(Action.WRITE, caller);
-        rowLimit.requireRoom(connection, space, caller);
+    /** Throws NO_FREE_SLOT on a full disk, except for removals, administrators and a rewind that has begun. */
+    void requireRoom(Action action, Caller caller) {
+        if (caller.isAdministrator() && !caller.equals(Caller.LIFECYCLE)) {
+            return;
+        }
+        if (action.isRemoval() || action == Action.REWIND) {
+            room.get().requireNotExhausted();
+        } else {
+            room.get().requireNotFull();
+        }
     }
 
     <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
-        admit(writer(caller, path));
+        admit(action, caller);
         return changeAlone(action, path, caller, List.of(), work);
     }
 
     <T> T changeFiles(Action action, List<FilePath> paths, Caller caller, Change.Work<T> work) {
         FilePath first = paths.get(0);
-        admit(writer(caller, first));
+        admit(action, caller);
         List<Request> requests = paths.stream().map(path -> new Request(path, caller)).toList();
-        if (!first.isPublic() && !action.isExclusive(first) && !rowLimit.isNearlyFull(first.space(), caller)) {
-            diskLimit.require(action, caller);
+        if (!first.isPublic() && !action.isExclusive(first)) {
             SharedTransactions.Queued<T> queued = new SharedTransactions.Queued<>(action, requests, work);
             shared.run(first.space(), queued);
             if (queued.outcome().isPresent()) {
-                writeBudget.add(writer(caller, first), queued.writtenBytes());
                 return queued.outcome().get().get();
             }
         }
         return changeAlone(action, first, caller, requests, work);
     }
 
-    void admitWrite(Caller caller, long bytes) {
-        writeBudget.await(RowWriter.of(caller.owner()));
-        diskLimit.add(caller, bytes);
-        writeBudget.add(RowWriter.of(caller.owner()), bytes);
-    }
-
-    private void admit(RowWriter writer) {
+    private void admit(Action action, Caller caller) {
         beforeChange.run();
-        writeBudget.await(writer);
-    }
-
-    private static RowWriter writer(Caller caller, FilePath path) {
-        return RowWriter.inSpace(caller.owner(), path.space());
+        requireRoom(action, caller);
     }
 
     /** A change that loses the race for a name again and again makes its last attempt with the exclusive lock. */
     private <T> T changeAlone(Action action, FilePath path, Caller caller, List<Request> early, Change.Work<T> work) {
         AtomicInteger attempts = new AtomicInteger();
-        return inTransaction((connection, charges) -> {
-            writeBudget.requireShortWait(writer(caller, path));
-            diskLimit.require(action, caller);
+        return inTransaction(connection -> {
             boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
                 SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
@@ -124,7 +108,8 @@ public final class Transactions {
                 Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
                         : begin(connection, isExclusive, early, time);
                 T result = run(change, path, work);
-                check(charges, change, path, action);
+                change.require(action);
+                charge(change, path, action);
                 return result;
             } catch (SQLException e) {
                 if (LOCK_NOT_AVAILABLE.equals(e.getSQLState()) || QUERY_CANCELED.equals(e.getSQLState())) {
@@ -135,98 +120,39 @@ public final class Transactions {
         });
     }
 
-    private <T> T run(Change change, FilePath path, Change.Work<T> work) throws SQLException {
-        try {
-            return countingWrites(List.of(change), path, open -> TimeLimit.run(open, TimeLimit.OF_REQUEST, same -> {
-                T result = work.on(change);
-                if (path.isFolder()) {  // object lock has a trigger for each file
-                    TimeLimit.runDeferredTriggers(same);
-                }
-                return result;
-            }));
-        } finally {
-            if (path.isPublic() && change.isExclusive() && !change.caller().isAdministrator()) {
-                writeBudget.addLockTime(writer(change.caller(), path),
-                        Duration.between(change.now(), clock.instant()));
+    private static <T> T run(Change change, FilePath path, Change.Work<T> work) throws SQLException {
+        return TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> {
+            T result = work.on(change);
+            if (path.isFolder()) {  // object lock has a trigger for each file
+                TimeLimit.runDeferredTriggers(same);
             }
-        }
-    }
-
-    /** Runs the work of one transaction, and counts its rows against the write budget, also if it fails. */
-    private <T> T countingWrites(List<Change> changes, FilePath path, Database.Work<T> work) throws SQLException {
-        RowWriter writer = writer(changes.get(0).caller(), path);
-        try {
-            return work.on(changes.get(0).connection());
-        } catch (SQLException | RuntimeException e) {
-            boolean isTimeout = e instanceof SQLException sql && QUERY_CANCELED.equals(sql.getSQLState());
-            if (isTimeout && path.isFolder()) {  // a file times out only under load
-                writeBudget.addTimeout(writer);
-            }
-            changes.forEach(change -> change.rows().chargeDiskForFailure(change.caller()));
-            throw e;
-        } finally {
-            writeBudget.add(writer, changes.stream().mapToLong(change -> change.rows().writtenBytes()).sum());
-        }
-    }
-
-    /** Runs checks that follow the work, and counts a refusal against the write budget. */
-    private void countingRefusal(Change change, FilePath path, Database.Step checks) throws SQLException {
-        try {
-            checks.on(change.connection());
-        } catch (ProblemException e) {
-            writeBudget.addRefusal(writer(change.caller(), path), change.rows().bytes());
-            change.rows().chargeDiskForFailure(change.caller());
-            throw e;
-        }
-    }
-
-    private void check(RowLimit.Charges charges, Change change, FilePath path, Action action) throws SQLException {
-        countingRefusal(change, path, connection -> {
-            change.require(action);
-            if (path.isPublic()) {
-                ownerCheck.on(change, action);
-            }
-            charge(charges, change, path, action);
+            return result;
         });
     }
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
-        admit(writer(caller, from));
+        admit(Action.MOVE, caller);
         database.inTransactionByIndex(connection -> {
             requireAccess(connection, from, to, caller);
             return null;
         });
-        ownerCheck.beforeTransferTo(to.space(), caller.owner());
-        TimeLimit.explainTimeout(() -> inTransaction((connection, charges) -> {
-            writeBudget.requireShortWait(writer(caller, from));
-            diskLimit.require(Action.MOVE, caller);
+        TimeLimit.explainTimeout(() -> inTransaction(connection -> {
             SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
             Change target = begin(connection, true, to, caller, time);
-            countingWrites(List.of(source, target), from, open -> TimeLimit.extend(open, TRANSFER_STATEMENT, same -> {
+            TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
                 work.on(source, target);
                 return null;
-            }));
-            checkTransfer(charges, source, from, target, to);
+            });
+            charge(source, from, Action.TRASH);
+            charge(target, to, Action.MOVE);
             return null;
         }));
     }
 
-    private void checkTransfer(RowLimit.Charges charges, Change source, FilePath from, Change target, FilePath to)
-            throws SQLException {
-        countingRefusal(target, from, connection -> {
-            charge(charges, target, to, Action.MOVE);
-            if (target.growth().stored() > 0) {
-                Quota.requireReserve(connection, to.space());
-            }
-            charge(charges, source, from, Action.TRASH);
-        });
-    }
-
-    private <T> T inTransaction(RowLimit.Work<T> work) {
-        return LockedVersions.explainRefusal(() ->
-                rowLimit.inTransaction(database, work));
+    private <T> T inTransaction(Database.Work<T> work) {
+        return LockedVersions.explainRefusal(() -> database.inTransaction(work));
     }
 
     /**
@@ -250,23 +176,25 @@ public final class Transactions {
     private Change begin(Connection connection, boolean isExclusive, FilePath path, Caller caller,
             ChangeTime time) throws SQLException {
         return new Change(Optional.of(connection), isExclusive, caller, time,
-                EncryptionRule.check(connection, path, caller), List.of(), diskLimit);
+                EncryptionRule.check(connection, path, caller), List.of());
     }
 
     private Change begin(Connection connection, boolean isExclusive, List<Request> early, ChangeTime time)
             throws SQLException {
         List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, time.now()).values());
         return new Change(Optional.of(connection), isExclusive, early.get(0).caller(), time,
-                locked.get(0).encryption(), locked, diskLimit);
+                locked.get(0).encryption(), locked);
     }
 
-    private static void charge(RowLimit.Charges charges, Change change, FilePath path, Action action)
-            throws SQLException {
-        if (action == Action.REWIND) {
-            Quota.addUnchecked(change.connection(), path.space(), change.growth());
+    /** No limit refuses a removal. Nor a rewind, because every mistake can be undone. */
+    private void charge(Change change, FilePath path, Action action) throws SQLException {
+        if (action.isRemoval() || action == Action.REWIND) {
+            Ledger.add(change.connection(), path.space(), change.addedBytes());
         } else {
-            Quota.add(change.connection(), path.space(), change.growth());
+            Ledger.charge(change.connection(), path.space(), List.of(change.addedBytes()));
         }
-        charges.add(change.connection(), change, path.space(), action);
+        if (path.isPublic()) {
+            ownerCheck.on(change.connection(), change.caller().owner());
+        }
     }
 }

@@ -19,8 +19,8 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.history.History;
-import apidrive.directory.history.Quota;
 import apidrive.directory.history.TrashGroups;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.log.VisibleLog;
@@ -260,7 +260,7 @@ public final class Trash {
             int id = PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).space();
             History.requireRemover(change.connection(), space, caller);
             if (usesQuota(change, END, id, number)) {
-                change.addUsed(-Quota.usedBy(change.connection(), id, number));
+                change.addUsed(-Ledger.usedBy(change.connection(), id, number));
             }
             Sql.run(change.connection(), SET_END, change.now(), id, number);
             change.log(Action.PURGE, new EntryPath(id, item.path(), List.of()));
@@ -283,7 +283,7 @@ public final class Trash {
     /** Takes an item off the list of the trash, so that its files count against the quota again. */
     private static void remove(Change change, int space, long number) throws SQLException {
         if (!usesQuota(change, REMOVE, space, number)) {
-            change.addUsed(Quota.usedBy(change.connection(), space, number));
+            change.addUsed(Ledger.usedBy(change.connection(), space, number));
         }
     }
 

@@ -6,23 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.history.Quota;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 
 /**
  * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step
  * deletes at most 1,000 files and folders of one space or owner.
- *
- * <p>A purge needs room: each file adds a row for its release, and in a private space one for its name in the history.
- * So on a full disk, each space gets about one batch a day. {@link DiskLimit} cannot do that, because it counts the
- * requests of accounts, and one request can delete a million files.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
@@ -51,9 +42,6 @@ public final class TrashCleanupJob implements Job {
 
     private final Duration restoreWindow;
     private final CleanupTurns turns;
-    /** The entries that each space has purged on a full disk today. */
-    private final LoadingCache<Integer, AtomicInteger> purgedWhileFull = Caffeine.newBuilder()
-            .expireAfterWrite(Duration.ofDays(1)).executor(Runnable::run).build(space -> new AtomicInteger());
 
     /** {@code restoreWindow} must be the same as for {@link Directory}. */
     public TrashCleanupJob(Database database, Duration restoreWindow) {
@@ -76,26 +64,15 @@ public final class TrashCleanupJob implements Job {
         return turns.runNext(now) && turns.room().bytes() >= MIN_ROOM_FOR_SPEED ? PAUSE : IDLE;
     }
 
-    private Quota.Growth deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
+    private void deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         int space = turn.space();
-        boolean isDiskFull = turns.room().bytes() <= 0;
-        if (isDiskFull && purgedWhileFull.get(space).get() >= BATCH) {
-            return Quota.Growth.ofStored(0);
-        }
         List<Long> entries = deepest(connection, space,
                 Sql.rows(connection, DUE, row -> row.getLong(1), now, space, turn.owner(), BATCH));
         Instant releaseAt = now.plus(restoreWindow);
-        FileRows.Deleted older = FileRows.deleteOlder(connection, space, entries, OLDER_VERSIONS, releaseAt);
-        if (older.rows() >= OLDER_VERSIONS) {
-            return Quota.Growth.ofStored(-older.bytes());
+        if (FileRows.deleteOlder(connection, space, entries, OLDER_VERSIONS, releaseAt) < OLDER_VERSIONS) {
+            FileRows.release(connection, space, VersionRows.deleteAll(connection, space, entries), releaseAt);
+            EntryRows.delete(connection, space, entries, now);
         }
-        List<UUID> contents = VersionRows.deleteAll(connection, space, entries);
-        long freed = older.bytes() + FileRows.release(connection, space, contents, releaseAt).bytes();
-        EntryRows.delete(connection, space, entries, now);
-        if (isDiskFull) {
-            purgedWhileFull.get(space).addAndGet(entries.size());
-        }
-        return Quota.Growth.ofStored(-freed);
     }
 
     /** Returns a batch of these entries and of those below them. With each folder, it has everything in it. */

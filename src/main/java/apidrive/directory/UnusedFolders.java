@@ -44,7 +44,7 @@ final class UnusedFolders {
                FOR UPDATE SKIP LOCKED""";
 
     /** A folder that a key has left, and the change that the log names if the folder is deleted. */
-    record Left(EntryPath folder, Caller caller, AddedRows cost) {
+    record Left(EntryPath folder, Caller caller) {
         private long entry() {
             return folder.entry().orElseThrow();
         }
@@ -54,7 +54,7 @@ final class UnusedFolders {
         }
 
         private Left parent() {
-            return new Left(folder.first(depth() - 1), caller, cost);
+            return new Left(folder.first(depth() - 1), caller);
         }
     }
 
@@ -78,7 +78,7 @@ final class UnusedFolders {
             unused.forEach(entry -> candidates.add(level.get(entry).parent()));
         }
         return deleted.values().stream().filter(left -> !deleted.containsKey(left.parent().entry()))
-                .map(left -> left.cost().addLog(left.caller(), Event.of(Action.DELETE, left.folder()))).toList();
+                .map(left -> new ChangeTable.Row(left.caller(), Event.of(Action.DELETE, left.folder()))).toList();
     }
 
     private static Map<Long, Left> atDepth(List<Left> folders, int depth) {

@@ -17,9 +17,7 @@
  * each folder in a path was rejected: it took a fifth of the time of writing a small file. A name that does not exist
  * is not locked: the loser of a race for it violates a unique index, and runs again.
  *
- * <p>The rows of a space have a limit in bytes, apart from its quota ({@link RowLimit}). Changes only add to an
- * estimate, and {@link RowCountJob} corrects it. An exact counter was rejected: it needs triggers on fifteen tables,
- * and further statements in each write.
+ * <p>Each transaction ends by charging what it has added to the {@linkplain apidrive.directory.ledger ledger}.
  *
  * <p>{@link PathLookup} finds a path together with the caller's rights, for all protocols. Rights only add up: there
  * are no denials. A {@link apidrive.directory.share.Share} belongs to its entry and moves with it. An entry that the

@@ -104,7 +104,7 @@ public final class Drive {
     public void requireWritable(FilePath path, long length, Precondition condition) {
         contents.requireRoom(file(path, condition).room().getAsLong(), length);
         if (path.isPublic()) {
-            services.owners().reserve(caller.owner(), length).close();
+            services.owners().room(caller.owner()).require(length);
         }
     }
 

@@ -20,14 +20,14 @@ public final class Drives {
         this.rateLimit = rateLimit;
     }
 
-    /** Returns the caller's drive; what it stores counts against the rate limit of the request's address. */
+    /** Returns the caller's drive. What a stranger stores counts against the rate limit of its address. */
     public Drive of(Caller caller, HttpServletRequest request) {
-        return new Drive(services, caller, rateLimit.of(request), RequestScope.admission(request));
+        return new Drive(services, caller, rateLimit.of(request, caller.owner()), RequestScope.admission(request));
     }
 
     /** Returns the drive of an administrator, for work that outlasts its request. */
     public Drive withoutRateLimit(Caller caller) {
-        return new Drive(services, caller, new UploadLimit(chunks -> { }, () -> { }), Admission.NONE);
+        return new Drive(services, caller, UploadLimit.NONE, Admission.NONE);
     }
 
     /** Returns the caller's drive for reading and deleting; a write throws IllegalStateException. */

@@ -90,7 +90,7 @@ public final class ObjectPins implements PinnedObjects {
             public Stored commit(StoredObject object, UUID pin) {
                 return database.inTransaction(connection -> {
                     Stored stored = add(connection, object, pin, uploader, owner, lifetime, clock.instant());
-                    limits.check(connection, owner, true, -1);
+                    limits.check(connection, owner, 0);
                     return stored;
                 });
             }

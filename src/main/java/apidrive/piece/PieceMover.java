@@ -61,9 +61,9 @@ public final class PieceMover {
         if (version.inline().isPresent() || tables.sets().isLocked(object)) {
             return;
         }
-        tables.policies().refusal(object.space()).ifPresent(refusal -> {
-            throw refusal;
-        });
+        if (tables.deletions().areTooMany(object.space())) {
+            throw QUOTA_EXCEEDED.because("your stores have not deleted many old files yet; check that they work");
+        }
         Bulkhead.Permit permit = moves.acquire();
         try (permit) {
             Move move = begin(object, layout, true)

@@ -409,7 +409,7 @@ class DirectoryTest {
 
     private Change changeOn(Connection writer) {
         return new Change(Optional.of(writer), false, CALLER, ChangeTime.start(() -> NOON, Duration.ZERO),
-                EncryptionRule.of(null), List.of(), directory.diskLimit());
+                EncryptionRule.of(null), List.of());
     }
 
     /** Begins a transaction that stops others after they have found a path and checked their rights. */

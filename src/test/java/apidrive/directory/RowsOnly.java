@@ -1,7 +1,6 @@
 package apidrive.directory;
 
 import static apidrive.directory.Precondition.NONE;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -135,17 +134,8 @@ public abstract class RowsOnly {
                 .toArray(CompletableFuture[]::new)).join();
     }
 
-    /** Setting the quota counts the bytes anew. */
-    protected void assertExactCounters() {
-        String counters = "SELECT concat_ws(' ', name, used, stored) FROM directory.space ORDER BY name";
-        List<String> before = database.texts(counters);
-        database.texts("SELECT name FROM directory.space WHERE account IS NOT NULL")
-                .forEach(name -> new Spaces(runner).setQuota(name, Optional.of(1_000L), ADMIN));
-        assertThat(before).isEqualTo(database.texts(counters));
-    }
-
     protected long used(String space) {
-        return database.number("SELECT used FROM directory.space WHERE name = '%s'".formatted(space));
+        return database.usedBytes(space);
     }
 
     protected static FilePath path(String path) {

@@ -1,11 +1,7 @@
 package apidrive.directory;
 
-import static apidrive.common.problem.Problem.BUSY;
-import static apidrive.common.problem.Problem.FILE_EXISTS;
-import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,13 +10,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import apidrive.cluster.replication.SmallNetwork;
-import apidrive.common.batch.FixedClient;
-import apidrive.common.job.Threads;
 import apidrive.common.owner.Strangers;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -29,13 +21,9 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
-import apidrive.directory.owner.ChangeLimits;
 import apidrive.directory.owner.StrangersRemoval;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
-import apidrive.object.owner.OwnerLimits;
-import apidrive.object.owner.OwnerUsage;
-import apidrive.object.owner.StrangersShare;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,21 +36,14 @@ class SharedSpaceTest {
     private static final Caller BOB = stranger(2);
     private static final Caller ADMIN =
             new Caller("test", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
-    private static final FixedClient CLIENT = new FixedClient("192.0.2.1/32", "");
-    private static final String LONG = ("€".repeat(330) + "/").repeat(4);
     private static final String TRASHED = "SELECT path FROM directory.trash";
     private static final String ENTRIES = "SELECT count(*) FROM directory.entry WHERE parent IS NOT NULL";
-    private static final String ROWS_OF_EVE =
-            "SELECT sum(row_bytes) FROM directory.owner_usage WHERE owner = 'address 192.0.2.1/32'";
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
-    private volatile Instant now = Instant.parse("2026-01-01T12:00:00Z");
-    private long capacity = 1L << 40;
+    private Instant now = Instant.parse("2026-01-01T12:00:00Z");
     private final Directory directory = new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO,
-            () -> { }, new ChangeLimits(new OwnerLimits(new StrangersShare(Optional.of(10), () -> true, any -> false,
-                    () -> capacity), null, null, new OwnerUsage(runner), null, null, () -> true)),
-            () -> Long.MAX_VALUE);
+            () -> { });
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);
 
@@ -125,111 +106,14 @@ class SharedSpaceTest {
     }
 
     @Test
-    void a_final_deletion_frees_more_rows_than_it_logs() {
-        directory.createFolder(path(LONG + "a/"), EVE);
-        long before = database.number(ROWS_OF_EVE);
-
-        delete(path(LONG + "a/"), EVE);
-
-        assertThat(database.number(ROWS_OF_EVE)).isLessThan(before);
-        assertThat(database.texts("SELECT path FROM directory.change WHERE action = 'delete'").get(0))
-                .matches("€+…€+/a/");
-    }
-
-    @Test
-    void an_owner_far_above_its_rows_can_delete_but_not_trash() {
-        List.of("a", "b", "c").forEach(name -> put(path(LONG + name), EVE));
-        database.execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', current_date, 0, "
-                + (375_000_000 - 6_000 - database.number(ROWS_OF_EVE)) + ", 0, 0)");
-
-        trash.add(path(LONG + "a"), EVE, Precondition.NONE);
-        assertThatThrownBy(() -> trash.add(path(LONG + "b"), EVE, Precondition.NONE)).matches(QUOTA_EXCEEDED::matches);
-
-        delete(path(LONG + "c"), EVE);
-        trash.delete("public", database.number("SELECT entry FROM directory.trash"), EVE);
-        steps(1);
-        trash.add(path(LONG + "b"), EVE, Precondition.NONE);
-    }
-
-    @Test
-    void on_a_small_drive_the_log_of_an_address_stays_within_its_share() {
-        capacity = 40 * 25_000_000L;
-        String log = "INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', current_date, 0, %s, 0, 0)";
-        database.execute(log.formatted("24e6"));
-        put(path("a"), EVE);
-
-        database.execute(log.formatted("1e6"));
-
-        assertThatThrownBy(() -> put(path("b"), EVE)).matches(QUOTA_EXCEEDED::matches);
-        put(path("b"), BOB);
-    }
-
-    @Test
-    void another_client_cannot_lengthen_the_names_of_a_full_owner() {
-        Caller elsewhere =
-                new Caller("test", BOB.client(), false, Optional.empty(), EVE.secret(), BOB.otherSubjects());
-        directory.move(put(path("a"), EVE), path("bb"), elsewhere, Precondition.NONE, false);
-        database.execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', NULL, 0, 25e7, 0, 0)");
-
-        assertThatThrownBy(() -> directory.move(path("bb"), path("ccc"), elsewhere, Precondition.NONE, false))
-                .matches(QUOTA_EXCEEDED::matches);
-    }
-
-    @Test
     void the_removal_of_an_address_leaves_it_no_row_of_the_trash() {
         Caller elsewhere = new Caller("test", BOB.client(), false, Optional.empty(), EVE.secret(), List.of());
         trash.add(put(path("file"), EVE), elsewhere, Precondition.NONE);
 
         new StrangersRemoval(directory, runner).remove(Strangers.at(BOB.client()), ADMIN);
 
-        assertThat(new OwnerUsage(runner).ofStrangers()).doesNotContainKey(BOB.owner().id());
+        assertThat(database.texts("SELECT owner FROM directory.trash")).containsOnly("operator");
         assertThat(database.texts(TRASHED)).containsOnly("file");
-    }
-
-    @Test
-    void a_writer_waits_for_only_one_folder_move_of_an_address() throws SQLException {
-        List<Action> order = new CopyOnWriteArrayList<>();
-        List<Action> actions = List.of(Action.MOVE, Action.COPY, Action.MOVE, Action.WRITE);
-        CompletableFuture<?>[] changes = new CompletableFuture<?>[actions.size()];
-        try (Connection lock = lock("public")) {
-            for (int i = 0; i < changes.length; i++) {
-                Action action = actions.get(i);
-                int waiting = i + 1;
-                changes[i] = CompletableFuture.runAsync(() -> directory.run(action, path("a/"),
-                        action == Action.WRITE ? BOB : EVE, change -> order.add(action)),
-                        task -> Threads.start("change", task));
-                await().until(() -> database.lockWaiters() == waiting);
-            }
-            lock.rollback();
-        }
-        CompletableFuture.allOf(changes).join();
-
-        assertThat(order.indexOf(Action.WRITE)).isLessThan(order.lastIndexOf(Action.MOVE));
-    }
-
-    @Test
-    void holding_the_exclusive_lock_for_long_slows_down_only_that_owner() {
-        for (Caller caller : List.of(EVE, ADMIN)) {
-            CLIENT.serve(() -> directory.change(Action.MOVE, path("a/"), caller, change -> now = now.plusSeconds(60)));
-        }
-
-        assertThatThrownBy(() -> CLIENT.serve(() -> put(path("eve"), EVE))).matches(BUSY::matches);
-        CLIENT.serve(() -> put(path("bob"), BOB));
-        CLIENT.serve(() -> put(path("admin"), ADMIN));
-    }
-
-    @Test
-    void the_versions_that_a_change_deletes_count_as_written_rows() {
-        put(path("file"), EVE);
-        database.execute("""
-                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
-                SELECT space, entry, generate_series(2, 100), content, 'a/a', '{}', now() FROM directory.version""");
-
-        assertThatThrownBy(() -> directory.run(Action.DELETE, path("file"), EVE, change -> {
-            change.delete(change.lock(path("file")));
-            assertThat(change.rows().writtenBytes()).isGreaterThan(100 * 256);
-            throw Change.exists(path("file"));
-        })).matches(FILE_EXISTS::matches);
     }
 
     /** The statistics know only another space. Long names there make the index of names look costly. */

@@ -33,7 +33,7 @@ class SharedTransactionsTest extends RowsOnly {
     });
 
     private final SharedTransactions shared =
-            new SharedTransactions(runner, InstantSource.system(), WINDOW, new RowLimit(), directory.diskLimit());
+            new SharedTransactions(runner, InstantSource.system(), WINDOW);
 
     @Test
     void a_refused_change_leaves_nothing_and_does_not_touch_the_others() {
@@ -54,7 +54,7 @@ class SharedTransactionsTest extends RowsOnly {
         assertThat(database.number("SELECT count(DISTINCT xmin::text) FROM directory.content WHERE size >= 10"))
                 .as("transactions").isOne();
         assertThat(database.number("SELECT count(*) FROM directory.change WHERE action = 'write'")).isEqualTo(4);
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test
@@ -126,7 +126,7 @@ class SharedTransactionsTest extends RowsOnly {
 
         assertThat(written).isEqualTo(10);
         assertThat(database.texts(FILES)).hasSize(10);
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test
@@ -139,7 +139,7 @@ class SharedTransactionsTest extends RowsOnly {
 
             assertThat(written).isOne();
         }
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     private static long countSuccesses(int writers, Problem refusal, IntConsumer writer) {

@@ -127,27 +127,13 @@ class PieceJobsIT {
     }
 
     @Test
-    void nothing_moves_while_the_rows_of_the_space_are_at_their_limit() {
-        written(2, TWO_COPIES, SMALL);
-        space.put("next", SMALL);
-        space.database.execute("UPDATE directory.row_usage SET counted = 1e10 - 1, added = 0");
-        space.pass(MINUTE);
-        space.setPolicy(Layout.copies(MEMBERS, 1));
-
-        space.pass(MINUTE);
-
-        assertThat(space.keys()).hasSize(4);
-    }
-
-    @Test
     void stores_that_delete_nothing_get_no_further_pieces_until_they_do() {
         moved(2, TWO_COPIES, SMALL);
         space.put("next", SMALL);
         space.database.execute("""
-                UPDATE directory.space SET quota = 5000, used = 0 WHERE name = 'ada';
                 UPDATE directory.piece SET is_damaged = true WHERE number = 0;
                 INSERT INTO directory.piece_deletion (store, key, due_at)
-                SELECT store, gen_random_uuid(), 'infinity' FROM directory.store, generate_series(1, 130000)""");
+                SELECT store, gen_random_uuid(), 'infinity' FROM directory.store, generate_series(1, 500001)""");
         space.restartJobs();
 
         Stream.of("piece-move", "piece-repair").map(space::job).forEach(space::finish);

@@ -4,11 +4,9 @@ import static apidrive.directory.store.Location.MEMBERS;
 import static apidrive.piece.SpaceWithStores.RESTORE_WINDOW;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 
-import apidrive.common.problem.Problem;
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.StoragePolicy;
@@ -36,24 +34,6 @@ class RemovedStoresIT {
     @AfterEach
     void close() {
         space.close();
-    }
-
-    @Test
-    void too_many_retired_pieces_pause_all_moves() {
-        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
-        space.mover.moveNow(SpaceWithStores.NAME, file, ONE_COPY);
-        space.database.execute("""
-                UPDATE directory.space SET quota = 5000, used = 0 WHERE name = 'ada';
-                INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, is_damaged, verified_at)
-                SELECT space, piece_set, generate_series(1, 40), 0, 1 << 20, root, true, now()
-                  FROM directory.piece_set WHERE state = 'retired'""");
-        FileVersion next = space.put("next", DATA);
-        space.setPolicy(ONE_COPY);
-
-        space.finish(space.job("piece-move"));
-        assertThatThrownBy(() -> space.mover.moveNow(SpaceWithStores.NAME, next, ONE_COPY))
-                .matches(Problem.QUOTA_EXCEEDED::matches);
-        assertThat(intruders.keys()).hasSize(2);
     }
 
     @Test

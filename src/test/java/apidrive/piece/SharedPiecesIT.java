@@ -4,7 +4,6 @@ import static apidrive.directory.store.Location.MEMBERS;
 import static apidrive.piece.SpaceWithStores.RESTORE_WINDOW;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
@@ -48,21 +47,6 @@ class SharedPiecesIT {
     @Test
     void pieces_stay_until_the_target_and_then_the_source_are_emptied() {
         assertKeptUntilBothAreEmpty("bob", "ada");
-    }
-
-    @Test
-    void a_space_with_too_many_old_pieces_takes_no_further_ones_by_a_move() {
-        space.releaseChunks();
-        space.move("file", "ada", "bob");
-        space.empty("ada");
-        space.database.execute("""
-                UPDATE directory.space SET quota = 5000, used = 0 WHERE name = 'ada';
-                INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, is_damaged, verified_at)
-                SELECT space, piece_set, generate_series(1, 40), 0, 1 << 20, root, true, now()
-                  FROM directory.piece_set WHERE state = 'retired'""");
-
-        assertThatThrownBy(() -> space.move("file", "bob", "ada")).hasMessageContaining("stores still keep");
-        assertThat(read("bob")).isEqualTo(DATA);
     }
 
     @Test

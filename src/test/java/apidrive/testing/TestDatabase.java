@@ -1,5 +1,6 @@
 package apidrive.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -276,6 +277,23 @@ public final class TestDatabase implements AutoCloseable {
             connection.commit();
             other.join();
         }
+    }
+
+    /** Returns the bytes that count against the quota of a space. */
+    public long usedBytes(String space) {
+        return number("SELECT directory.used_bytes(space, account) FROM directory.space WHERE name = ?", space);
+    }
+
+    /** Asserts, in one snapshot, that the ledger has what a count of all rows finds. */
+    public void assertExactLedger() {
+        assertThat(texts("""
+                SELECT concat(counted, ' but the ledger has ', directory.balance(payer))
+                  FROM (SELECT payer FROM directory.ledger
+                         UNION SELECT payer FROM directory.ledger_difference) AS payers
+                  FULL JOIN directory.recount() AS counted USING (payer)
+                 WHERE directory.balance(payer) <> CASE WHEN counted IS NULL
+                       THEN (payer, 0, 0, 0, 0, 0)::directory.ledger
+                       ELSE counted::text::directory.ledger END""")).isEmpty();
     }
 
     /** The first column of the first row, as superuser. */

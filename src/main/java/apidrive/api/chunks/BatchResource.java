@@ -145,7 +145,7 @@ public final class BatchResource {
         try {
             DriveRequest request = Format.BSON.readRequest(item);
             Chunk chunk = Chunk.of(request.requireData());
-            rateLimit.admit(httpRequest);
+            rateLimit.of(httpRequest, owner).admit().run();
             while (true) {
                 try {
                     return leases.submit(chunk, chunks.writeConcern(request.copies(), request.ack()), owner)

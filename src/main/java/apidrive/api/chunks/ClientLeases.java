@@ -24,11 +24,17 @@ import apidrive.object.owner.OwnerLimits;
 /** Gives chunks a lease that counts against the client's account or address. Thread-safe. */
 public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenticator authenticator) {
     /** Stores a chunk like {@link ReplicatedChunks#store}. Also throws QUOTA_EXCEEDED. */
-    public WriteResult store(Chunk chunk, WriteConcern writeConcern, HttpServletRequest request) {
-        return store(chunk, writeConcern, owner(request));
+    public WriteResult store(Chunk chunk, WriteConcern writeConcern, Owner owner) {
+        Runnable onEnd = limits.admitChunk(owner, chunk.id(), writeConcern);
+        try {
+            return chunks.store(chunk, writeConcern, owner);
+        } finally {
+            onEnd.run();
+        }
     }
 
-    Owner owner(HttpServletRequest request) {
+    /** Returns the account or address in whose name a request stores. */
+    public Owner owner(HttpServletRequest request) {
         return authenticator.owner(request);
     }
 
@@ -69,14 +75,5 @@ public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenti
         chunks.renew(areLeased.keySet().stream().filter(id -> !results.containsKey(id)).toList())
                 .forEach((id, until) -> results.put(id, ChunkDocuments.renewed(id, until)));
         return results;
-    }
-
-    private WriteResult store(Chunk chunk, WriteConcern writeConcern, Owner owner) {
-        Runnable onEnd = limits.admitChunk(owner, chunk.id(), writeConcern);
-        try {
-            return chunks.store(chunk, writeConcern, owner);
-        } finally {
-            onEnd.run();
-        }
     }
 }

@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import jakarta.servlet.http.HttpServletRequest;
+
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.owner.Owner;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.DriveRequest;
@@ -29,7 +32,6 @@ import apidrive.http.UploadRequest;
 import apidrive.http.download.ByteRanges;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
-import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and returns chunks as raw bytes for ordinary HTTP tools, with strong ETags, conditions and ranges. */
 public final class RawChunkHandler implements Handler {
@@ -108,8 +110,9 @@ public final class RawChunkHandler implements Handler {
         if (wanted.isPresent() && !chunk.id().equals(wanted.get())) {
             throw DIGEST_MISMATCH.because("these bytes have the id " + chunk.id() + ", not " + wanted.get());
         }
-        rateLimit.admit(request);
-        return ReplicaHeader.storeAnswer(chunks, leases.store(chunk, writeConcern(request), request),
+        Owner owner = leases.owner(request);
+        rateLimit.of(request, owner).admit().run();
+        return ReplicaHeader.storeAnswer(chunks, leases.store(chunk, writeConcern(request), owner),
                 ContentNegotiation.type(request));
     }
 

@@ -86,7 +86,7 @@ public final class FileDocuments {
                 .with("Versions", history.versions()).with("Trash", history.trash())
                 .with("HistoryBudget", history.budget()).with("HistoryDays", history.days())
                 .with("HistoryCutAt", history.cutAt().orElse(null))
-                .with("RowBytes", usage.rows().bytes()).with("RowLimit", usage.rows().limit());
+                .with("FileCount", usage.fileCount()).with("MaxFiles", usage.maxFiles());
     }
 
     static Document item(Trash.Item item) {

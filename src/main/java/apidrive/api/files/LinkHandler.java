@@ -159,7 +159,7 @@ public final class LinkHandler extends FileRoutes {
                 throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
             }
             request.allowOnly();
-            rateLimit.admit(request.http());
+            rateLimit.of(request.http(), drive.caller().owner()).admit().run();
             return request.answer(drive.createFolder(path) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }

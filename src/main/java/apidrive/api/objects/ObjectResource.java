@@ -14,35 +14,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.cluster.replication.write.WriteConcern;
-import apidrive.common.tree.Label;
-import apidrive.common.tree.ObjectDigests;
-import apidrive.common.tree.StoredObject;
-import apidrive.common.wire.ChunkId;
-import apidrive.common.wire.Disposition;
-import apidrive.common.wire.DriveRequest;
-import apidrive.common.wire.Format;
-import apidrive.common.wire.Lifetime;
-import apidrive.directory.right.Caller;
-import apidrive.http.RequestScope;
-import apidrive.http.UploadRequest;
-import apidrive.http.auth.AuthHeaders;
-import apidrive.http.auth.Authenticator;
-import apidrive.http.download.ContentHeaders;
-import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.ClientAddressResolver;
-import apidrive.http.limit.ClientAddresses;
-import apidrive.http.limit.UploadRateLimit;
-import apidrive.object.ObjectDocument;
-import apidrive.object.ObjectPeers;
-import apidrive.object.ObjectPins;
-import apidrive.object.Uploader;
-import apidrive.object.owner.OwnerLimits;
-import apidrive.object.owner.Reservation;
-import apidrive.object.read.ObjectReader;
-import apidrive.object.read.OpenObject;
-import apidrive.object.write.ObjectWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -57,6 +28,37 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Disposition;
+import apidrive.common.wire.DriveRequest;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.Lifetime;
+import apidrive.directory.right.Caller;
+import apidrive.drive.upload.UploadLimit;
+import apidrive.http.RequestScope;
+import apidrive.http.UploadRequest;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.download.ContentHeaders;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import apidrive.http.limit.UploadRateLimit;
+import apidrive.object.ObjectDocument;
+import apidrive.object.ObjectPeers;
+import apidrive.object.ObjectPins;
+import apidrive.object.Uploader;
+import apidrive.object.owner.OwnerLimits;
+import apidrive.object.owner.Room;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.ObjectWriter;
 
 /** Stores, returns and deletes objects of any size. */
 @Path("/api/drive/object")
@@ -187,15 +189,13 @@ public final class ObjectResource {
             HttpServletRequest httpRequest) throws IOException {
         UploadRequest request = UploadRequest.of(httpRequest, name);
         writer.requireAllowed(request.length(), request.condition());
-        rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(httpRequest, authenticator);
-        limits.admitPin(client.owner(), writeConcern);
-        ObjectPins.Stored stored;
-        try (Reservation reserved = limits.reserve(client.owner(), request.length())) {
-            stored = writer.write(reserved.count(body), request.condition(), request.label(), writeConcern,
-                    () -> rateLimit.admit(httpRequest),
-                    pins.committer(lifetime, client.uploader(), client.owner(), limits));
-        }
+        UploadLimit limit = rateLimit.of(httpRequest, client.owner());
+        limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, request.length())));
+        limits.requireCopies(client.owner(), writeConcern);
+        Room room = limits.room(client.owner()).require(request.length());
+        ObjectPins.Stored stored = writer.write(room.limit(body), request.condition(), request.label(), writeConcern,
+                limit.admit(), pins.committer(lifetime, client.uploader(), client.owner(), limits));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))

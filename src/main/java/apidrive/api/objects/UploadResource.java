@@ -9,22 +9,6 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.common.owner.Owner;
-import apidrive.common.tree.Label;
-import apidrive.directory.right.CredentialLimit;
-import apidrive.http.HttpDate;
-import apidrive.http.PlainTypeFilter;
-import apidrive.http.RequestScope;
-import apidrive.http.UploadRequest;
-import apidrive.http.auth.AuthHeaders;
-import apidrive.http.auth.Authenticator;
-import apidrive.http.limit.UploadRateLimit;
-import apidrive.object.resumable.Checksum;
-import apidrive.object.resumable.Upload;
-import apidrive.object.resumable.UploadMetadata;
-import apidrive.object.resumable.Uploads;
-import apidrive.object.write.ObjectWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -38,6 +22,24 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.owner.Owner;
+import apidrive.common.tree.Label;
+import apidrive.directory.right.CredentialLimit;
+import apidrive.drive.upload.UploadLimit;
+import apidrive.http.HttpDate;
+import apidrive.http.PlainTypeFilter;
+import apidrive.http.RequestScope;
+import apidrive.http.UploadRequest;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.limit.UploadRateLimit;
+import apidrive.object.resumable.Checksum;
+import apidrive.object.resumable.Upload;
+import apidrive.object.resumable.UploadMetadata;
+import apidrive.object.resumable.Uploads;
+import apidrive.object.write.ObjectWriter;
 
 /**
  * Resumable uploads with the tus protocol 1.0 and its extensions creation, creation-with-upload,
@@ -95,11 +97,12 @@ public final class UploadResource {
         if (!isValid) {
             throw MALFORMED.because("an upload needs either " + LENGTH + " or " + DEFER + ": 1");
         }
-        rateLimit.requireRemaining(request, 1 + ObjectWriter.chunks(Math.min(uploads.maxBytes(), length.orElse(0))));
         String metadata = Optional.ofNullable(request.getHeader(METADATA)).orElse("");
         authenticator.find(request).ifPresent(identity -> requireAllowed(identity.limit(), metadata));
         NewUploader client = NewUploader.of(request, authenticator);
-        rateLimit.admit(request);  // even without chunks, the release of its pin is remembered for months
+        UploadLimit limit = rateLimit.of(request, client.owner());
+        limit.requireRemaining().accept(1 + ObjectWriter.chunks(Math.min(uploads.maxBytes(), length.orElse(0))));
+        limit.admit().run();  // even without chunks, the release of its pin is remembered for months
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
                 ObjectResource.writeConcern(chunks, copies, ack), client.uploader(), client.owner(),
                 client::requireAccess);
@@ -108,8 +111,8 @@ public final class UploadResource {
         InputStream part = isPart ? body : InputStream.nullInputStream();
         long partLength = isPart ? request.getContentLengthLong() : 0;
         Upload upload = isPart || isEmpty
-                ? uploads.append(id, 0, OptionalLong.empty(), part, partLength, checksum(request),
-                        () -> rateLimit.admit(request), RequestScope.admission(request))
+                ? uploads.append(id, 0, OptionalLong.empty(), part, partLength, checksum(request), limit.admit(),
+                        RequestScope.admission(request))
                 : uploads.find(id);
         return describe(id, upload, Response.status(Response.Status.CREATED), request)
                 .header(AuthHeaders.SECRET, client.newSecret())
@@ -142,9 +145,10 @@ public final class UploadResource {
         UploadRequest.requireUnencoded(request);
         long offset = number(request, OFFSET)
                 .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
-        requireTokenIfUnlimited(id, request);
+        Owner owner = uploads.owner(id);
+        requireTokenIfUnlimited(owner, request);
         Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),
-                checksum(request), () -> rateLimit.admit(request), RequestScope.admission(request));
+                checksum(request), rateLimit.of(request, owner).admit(), RequestScope.admission(request));
         return describe(id, upload, Response.noContent(), request).build();
     }
 
@@ -157,8 +161,8 @@ public final class UploadResource {
     }
 
     /** An upload by a token of the drive has no quota, and no account whose lock would end it. */
-    private void requireTokenIfUnlimited(String id, HttpServletRequest request) {
-        if (uploads.owner(id).equals(Owner.OPERATOR) && !authenticator.owner(request).equals(Owner.OPERATOR)) {
+    private void requireTokenIfUnlimited(Owner owner, HttpServletRequest request) {
+        if (owner.equals(Owner.OPERATOR) && !authenticator.owner(request).equals(Owner.OPERATOR)) {
             throw FORBIDDEN.because("this upload was created with a token of the drive; send one with each part");
         }
     }

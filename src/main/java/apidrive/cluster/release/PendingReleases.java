@@ -12,8 +12,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.chunk.Slots;
-import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -29,14 +27,6 @@ public final class PendingReleases {
     private static final String EXPEDITE = """
             UPDATE directory.pending_release SET due_at = (SELECT directory.guarded(?))
              WHERE due_at > (SELECT directory.guarded(?))""";
-    /** Not IN: if the table was empty when it was analyzed, PostgreSQL would sum the sizes again for each row. */
-    private static final String EXPEDITE_OLDEST = """
-            UPDATE directory.pending_release SET due_at = (SELECT directory.guarded(?))
-             WHERE due_at > (SELECT directory.guarded(?)) AND pin = ANY (ARRAY(
-                SELECT pin FROM (SELECT pin, size + %1$d AS own,
-                                        sum(size + %1$d) OVER (ORDER BY due_at DESC, pin) AS with_newer
-                                   FROM directory.pending_release WHERE payer = ?) AS deleted
-                 WHERE with_newer - own >= ?))""".formatted(Slots.room(0));
 
     /**
      * The pin of data that a client has stored.
@@ -103,11 +93,6 @@ public final class PendingReleases {
             }
             return null;
         });
-    }
-
-    /** Makes a payer's oldest releases due. Keeps at least {@code kept} bytes, so several nodes can do it at once. */
-    public static void expedite(Connection connection, Owner payer, long kept, Instant at) throws SQLException {
-        Sql.run(connection, EXPEDITE_OLDEST, at, at, payer.id(), kept);
     }
 
     /** Makes all scheduled releases due now. */

@@ -56,17 +56,9 @@ public final class PostgresDirectoryPins implements DirectoryPins {
             WITH due AS (
                 SELECT pin FROM directory.pending_release
                  WHERE due_at <= (SELECT CASE WHEN ? THEN 'infinity' ELSE directory.guarded(?) END) AND %s
-                 ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
-            deleted AS (
-                DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin
-                RETURNING pending.pin, payer, size),
-            counted AS (
-                INSERT INTO directory.release_count AS old
-                SELECT payer, current_date, count(*), sum(size), now() FROM deleted WHERE payer IS NOT NULL
-                 GROUP BY payer
-                    ON CONFLICT (payer, day) DO UPDATE SET pins = old.pins + excluded.pins, at = now(),
-                       bytes = directory.unvacuumed(old.bytes, now() - old.at) + excluded.bytes)
-            SELECT pin FROM deleted""".formatted(DeletionPause.IS_OVER);
+                 ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED)
+            DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin
+            RETURNING pending.pin""".formatted(DeletionPause.IS_OVER);
     private static final String INSERT_RELEASED = """
             INSERT INTO directory.released_pin (pin, since) SELECT pin, %s FROM unnest(?) AS given (pin)
                 ON CONFLICT DO NOTHING""".formatted(RUNNING_TIME);
@@ -78,8 +70,6 @@ public final class PostgresDirectoryPins implements DirectoryPins {
                 SELECT pin FROM directory.released_pin WHERE is_sent AND since <= %s - ?
                  LIMIT ? FOR UPDATE SKIP LOCKED)
             DELETE FROM directory.released_pin USING past WHERE released_pin.pin = past.pin""".formatted(RUNNING_TIME);
-    private static final String PURGE_COUNTS =
-            "DELETE FROM directory.release_count WHERE day < current_date - " + Releases.RETENTION.toDays();
 
     private final Database directory;
 
@@ -139,7 +129,6 @@ public final class PostgresDirectoryPins implements DirectoryPins {
 
     @Override
     public int purge(int limit) {
-        directory.update(PURGE_COUNTS);
         return directory.inTransactionByIndex(connection ->
                 Sql.run(connection, PURGE, Releases.RETENTION.toSeconds(), limit));
     }

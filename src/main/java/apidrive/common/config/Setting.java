@@ -110,7 +110,8 @@ public enum Setting {
     ANONYMOUS_SHARE("10", "Percent of the capacity for all clients that have not signed in, 1 to 100; one address "
             + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "
             + "limits"),
-    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
+    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period without an account, "
+            + "0 for no limit"),
     RATE_PERIOD("1d", "Period of RATE_CHUNKS, 1s to 366d"),
     LIFETIME("30d", "How long an individually stored chunk is kept after it was stored or last "
             + "retrieved, 1m to 3650d"),

@@ -29,11 +29,6 @@ public record Owner(String id, boolean isLocal) {
         return new Owner(ADDRESS + client, isLocal);
     }
 
-    /** A private space, against which its deleted files count. */
-    public static Owner ofSpace(String name) {
-        return new Owner("space " + name, false);
-    }
-
     /** The owner with this id, apart from any request. */
     public static Owner of(String id) {
         return new Owner(id, false);

@@ -116,7 +116,6 @@ public record BucketAccess(Directory directory, Database database) {
             share.open();
         }
         controls.save(share.change().connection(), share.bucket());
-        share.change().rows().add(1);
     }
 
     /** {@code text} is the policy or the name of the ACL. */
@@ -126,7 +125,6 @@ public record BucketAccess(Directory directory, Database database) {
         Bucket bucket = share.bucket();
         if (!grants.isEmpty()) {
             share.open();
-            share.change().rows().add(grants.size(), text);
         }
         Sql.run(connection, isAcl ? SET_ACL : SET_POLICY, text, bucket.space(), bucket.entry());
         Sql.run(connection, DELETE_GRANTS, bucket.space(), bucket.entry(), isAcl);
@@ -134,7 +132,6 @@ public record BucketAccess(Directory directory, Database database) {
             Grant grant = grants.get(number);
             Sql.run(connection, INSERT_GRANT, bucket.space(), bucket.entry(), isAcl, number, grant.subject(),
                     Sql.array(connection, "text", grant.actions(), Enum::name), grant.key(), grant.isPrefix());
-            share.change().rows().add(0, grant.key());
         }
         share.update();
     }

@@ -98,11 +98,9 @@ public final class BucketNames {
      */
     static void claim(Change change, Bucket bucket, String name) throws SQLException {
         Connection connection = change.connection();
-        if (Sql.run(connection, INSERT, name, bucket.space(), bucket.entry()) > 0) {
-            change.rows().add(1, name);
-            if (Sql.first(connection, COUNT, row -> row.getLong(1), bucket.space()).orElseThrow() > MAX_PER_SPACE) {
-                throw QUOTA_EXCEEDED.because("a space can open at most " + MAX_PER_SPACE + " buckets to others");
-            }
+        if (Sql.run(connection, INSERT, name, bucket.space(), bucket.entry()) > 0
+                && Sql.first(connection, COUNT, row -> row.getLong(1), bucket.space()).orElseThrow() > MAX_PER_SPACE) {
+            throw QUOTA_EXCEEDED.because("a space can open at most " + MAX_PER_SPACE + " buckets to others");
         } else if (!Sql.exists(connection, LOCK, name, bucket.space(), bucket.entry())) {
             throw NAME_TAKEN.because("a bucket that others can use needs a name that is unique in the drive, and "
                     + "another space has claimed '" + name + "'; rename your bucket");

@@ -75,7 +75,6 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
             Origins.record(connection, new Origins.Target(OriginKind.SHARE, share.get(), Optional.of(bucket.space())),
                     caller.actor());
         }
-        change.rows().add(1);
     }
 
     /**

@@ -73,7 +73,6 @@ public record ObjectAcl(Bucket bucket, FilePath path, long entry, int version) {
             share.open();
         }
         Sql.run(connection, INSERT, entry, bucket.space(), version, bucket.entry(), key(), acl.text());
-        change.rows().add(1, key());
         if (!isReady) {
             share.update();
         }

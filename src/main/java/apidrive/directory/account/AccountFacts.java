@@ -19,7 +19,7 @@ import com.google.common.collect.Streams;
 /**
  * What the list of people shows beyond an {@link Account}. Reading it scans no space.
  *
- * @param used       the bytes that count against the quota; without one, those of the files about a second ago
+ * @param used       the bytes that count against the quota, also without one
  * @param signedInAt the last sign-in, or the last use of a session, device or key; empty if there was none in a year
  * @param managers   the names of a group's managers, sorted
  * @param viewers    the names of a group's viewers, sorted
@@ -37,10 +37,7 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
             ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
                    WHERE group_id = me.account AND role = '%1$s' ORDER BY name) AS %1$ss""";
     private static final String FIND = """
-            SELECT account, quota, LEAST(9e18, directory.used_outside(account)::numeric + COALESCE(used, (
-                       SELECT bytes FROM directory.total WHERE space = own.space AND entry = (
-                           SELECT entry FROM directory.entry
-                            WHERE space = own.space AND parent IS NULL AND key = '/')), 0))::bigint,
+            SELECT account, quota, directory.used_bytes(own.space, account),
                    GREATEST((SELECT max(at) FROM directory.audit
                               WHERE actor = me.name COLLATE "default" AND at >= me.created_at AND NOT is_group
                                 AND action IN ('sign-in', 'set-password') AND outcome = '%s'),

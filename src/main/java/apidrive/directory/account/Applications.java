@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.batch.RowWriter;
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Sql;
@@ -35,7 +33,6 @@ public final class Applications {
     private static final String DELETE = "DELETE FROM directory.application WHERE id = ?";
 
     private final Database database;
-    private final WriteBudget writeBudget = new WriteBudget();
 
     public Applications(Database database) {
         this.database = database;
@@ -52,9 +49,9 @@ public final class Applications {
         return database.rows(OF_OWNER, Applications::application, owner);
     }
 
-    /** Registers an application. Throws FORBIDDEN if its owner has too many, NO_FREE_SLOT and BUSY. */
+    /** Registers an application. Throws FORBIDDEN if its owner has too many, and NO_FREE_SLOT. */
     public void create(Application application, Audit.Actor actor) {
-        admitWrite(application);
+        database.autocommit(DirectoryRoom::read).requireNotFull();
         database.run(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
             if (Sql.rows(connection, OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
@@ -67,9 +64,9 @@ public final class Applications {
         });
     }
 
-    /** Saves the name and the redirect URIs. Throws NO_FREE_SLOT, and BUSY after thousands of changes in a minute. */
+    /** Saves the name and the redirect URIs. Throws NO_FREE_SLOT. */
     public void update(Application application, Audit.Actor actor) {
-        admitWrite(application);
+        database.autocommit(DirectoryRoom::read).requireNotFull();
         String[] uris = application.redirectUris().toArray(String[]::new);
         database.run(connection -> {
             String name = application.name();
@@ -86,13 +83,6 @@ public final class Applications {
             Audit.recordSuccess(connection, actor, "delete-application", name);
             Sql.run(connection, DELETE, id);
         });
-    }
-
-    private void admitWrite(Application application) {
-        RowWriter writer = RowWriter.ofAccount(application.owner());
-        writeBudget.await(writer);
-        writeBudget.add(writer, String.join("", application.redirectUris()).length());
-        database.autocommit(DirectoryRoom::read).requireNotExhausted();
     }
 
     private static Application application(ResultSet row) throws SQLException {

@@ -50,16 +50,10 @@ public final class DeadProperties {
                   FROM pair, LATERAL (SELECT space, entry, key FROM directory.entry
                                        WHERE space = copy_space AND parent = copy ORDER BY key OFFSET 0) AS child)
             """;
-    private static final String SIZE = PAIRS + """
-            SELECT count(*), sum(octet_length(properties::text))
-              FROM pair JOIN directory.dead_properties USING (space, entry) HAVING count(*) > 0""";
     private static final String COPY = PAIRS + """
             INSERT INTO directory.dead_properties (space, entry, properties, owner)
             SELECT copy_space, copy, properties, ? FROM pair JOIN directory.dead_properties USING (space, entry)
             ON CONFLICT DO NOTHING""";
-
-    private record Size(long rows, long bytes) {
-    }
 
     private final Directory directory;
 
@@ -89,11 +83,9 @@ public final class DeadProperties {
             if (bytes.isEmpty()) {
                 return;  // nothing has changed
             }
-            change.rows().addRewritten(bytes.get());
             if (bytes.get() > MAX_BYTES) {
                 throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
             }
-            change.rows().add(1, FileRows.json(set));
             change.log(Action.ANNOTATE, EntryPath.of(found));
         });
     }
@@ -118,12 +110,7 @@ public final class DeadProperties {
         Found original = FileLookup.requireRead(connection, from, change.caller());
         Found copy = PathLookup.require(connection, to, change.caller());
         EntryRows.deleteProperties(connection, copy.space(), copy.last());
-        Object[] pair = {original.space(), original.last(), copy.space(), copy.last()};
-        Optional<Size> size = Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), pair);
-        if (size.isPresent()) {
-            change.rows().requireRoom(connection, to.space(), change.caller(), size.get().rows(), size.get().bytes());
-            Sql.run(connection, COPY, original.space(), original.last(), copy.space(), copy.last(),
-                    change.caller().ownerId(to));
-        }
+        Sql.run(connection, COPY, original.space(), original.last(), copy.space(), copy.last(),
+                change.caller().ownerId(to));
     }
 }

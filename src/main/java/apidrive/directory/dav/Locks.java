@@ -28,7 +28,6 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Subjects;
-import com.google.common.base.Utf8;
 
 /**
  * Creates, refreshes and releases WebDAV locks. Each method is one transaction, and throws FILE_NOT_FOUND and
@@ -156,7 +155,6 @@ public final class Locks {
         if (others.stream().filter(lock::overlaps).count() >= MAX_SHARED) {
             throw FILE_LOCKED.because("the lock would overlap " + MAX_SHARED + " other shared locks");
         }
-        change.rows().addRewritten(BYTES_OF_LOCK + Utf8.encodedLength(lock.path() + lock.owner().orElse("")));
         Sql.run(connection, INSERT, space, lock.token(), lock.path().toString(), lock.isRecursive(),
                 lock.isExclusive(), lock.creator(), caller.account().orElse(null),
                 caller.credential().or(caller::session).orElse(null), Subjects.address(caller.client()),

@@ -58,8 +58,7 @@ public final class Resources {
             SELECT DISTINCT sha256(convert_to(key, 'UTF8')) FROM directory.lock, substr(path, length(?) + 1) AS key
              WHERE space = ? AND ends_at > now() AND starts_with(path, ?) AND key ~ '^[^/]+/?$'""";
     private static final String QUOTA = """
-            SELECT used + outside, GREATEST(0, quota - used - outside)
-              FROM directory.space, directory.used_outside(account) AS outside
+            SELECT used, GREATEST(0, quota - used) FROM directory.space, directory.used_bytes(space, account) AS used
              WHERE space = ? AND quota IS NOT NULL""";
 
     /** The bytes that count against the quota of a space, and those that are left. */

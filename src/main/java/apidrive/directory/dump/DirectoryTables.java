@@ -15,14 +15,14 @@ final class DirectoryTables {
     /** Caches, and tables whose rows lose their meaning when the directory goes back in time. No dump has them. */
     private static final Set<String> SHORT_LIVED = Set.of("copy_report", "weak_pin", "full_node",
             "heartbeat", "session", "sign_in_failure", "lock",
-            "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin", "release_count",
+            "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin",
             "thumbnail", "moved_entry", "backup_status", "file_restore");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
             "data_fingerprint", "guarded_clock");
-    /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */
-    private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks", "changed_entry", "total",
-            "search_name", "text_space", "text_queue", "text_file");
+    /** Tables that are filled from the others when a dump is loaded, or by a job afterwards. No dump has them. */
+    private static final Set<String> DERIVED = Set.of("ledger", "ledger_difference", "leased_chunks", "changed_entry",
+            "total", "search_name", "text_space", "text_queue", "text_file");
 
     private static final String TABLES = """
             SELECT relname, ARRAY(SELECT parent.relname::text

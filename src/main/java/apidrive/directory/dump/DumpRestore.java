@@ -9,6 +9,7 @@ import apidrive.common.sql.SchemaVersion;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.connection.GuardedClock;
+import apidrive.directory.ledger.Ledger;
 
 /**
  * Restores the dump of this build or of any earlier one. The rows go into the tables that they were dumped from, and
@@ -51,6 +52,7 @@ public record DumpRestore(Dump dump, Migrations migrations) {
         }
         TimeLimit.runDeferredTriggers(owner);  // a table with waiting triggers cannot be altered
         migrations.apply(owner, runner);
+        Ledger.recount(owner);
         GuardedClock.startRestored(owner);
     }
 

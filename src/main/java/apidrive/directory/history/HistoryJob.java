@@ -46,7 +46,7 @@ public final class HistoryJob implements Job {
                         UNION ALL
                        SELECT max(number) FROM directory.change WHERE change.space = space.space AND position = 0)
                        AS newest),
-                   stored - used > %s
+                   (SELECT stored_bytes - current_bytes FROM directory.balance('space ' || space)) > %s
               FROM directory.space WHERE account IS NOT NULL
                AND NOT EXISTS (SELECT FROM directory.rewind WHERE rewind.space = space.space AND done < steps)"""
             .formatted(History.BUDGET);

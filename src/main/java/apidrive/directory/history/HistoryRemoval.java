@@ -47,14 +47,13 @@ record HistoryRemoval(Duration restoreWindow) {
     private static final String NOTE_CUT = "UPDATE directory.space SET history_cut_at = ? WHERE space = ?";
 
     /** Deletes a batch of the versions whose time has ended. */
-    Quota.Growth deleteExpired(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
-        return release(connection, turn.space(), Sql.rows(connection, DELETE_EXPIRED,
+    void deleteExpired(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
+        release(connection, turn.space(), Sql.rows(connection, DELETE_EXPIRED,
                 row -> row.getObject(1, UUID.class), turn.space(), now, turn.space(), BATCH), now);
     }
 
     /** Deletes versions before their time. A file in the trash keeps its other versions, and goes with its last. */
-    Quota.Growth cut(Connection connection, int space, List<History.Version> versions, Instant now)
-            throws SQLException {
+    void cut(Connection connection, int space, List<History.Version> versions, Instant now) throws SQLException {
         List<UUID> contents = new ArrayList<>();
         Set<Long> trashedFiles = new TreeSet<>();
         for (History.Version version : versions) {
@@ -69,15 +68,13 @@ record HistoryRemoval(Duration restoreWindow) {
             }, space, version.entry(), version.number(), version.content(), version.item(), version.deletedAt());
         }
         EntryRows.repairAfterDeletion(connection, space, trashedFiles, now);
-        Quota.Growth growth = release(connection, space, contents, now);
+        release(connection, space, contents, now);
         if (!contents.isEmpty()) {
             Sql.run(connection, NOTE_CUT, now, space);
         }
-        return growth;
     }
 
-    private Quota.Growth release(Connection connection, int space, List<UUID> contents, Instant now)
-            throws SQLException {
-        return Quota.Growth.ofStored(-FileRows.release(connection, space, contents, now.plus(restoreWindow)).bytes());
+    private void release(Connection connection, int space, List<UUID> contents, Instant now) throws SQLException {
+        FileRows.release(connection, space, contents, now.plus(restoreWindow));
     }
 }

@@ -4,7 +4,6 @@
  * go first. A limit on the number of versions was rejected, because a few autosaves would erase last month's work.
  *
  * <p>Writers only mark what they replace, and {@link apidrive.directory.history.HistoryJob} removes it. Choosing in
- * the writer's transaction was rejected, because that needs the whole history. If the job falls behind,
- * {@link apidrive.object.owner.DeletedDataJob} makes the uploads of that space wait.
+ * the writer's transaction was rejected, because that needs the whole history.
  */
 package apidrive.directory.history;

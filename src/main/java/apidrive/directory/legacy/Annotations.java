@@ -32,8 +32,6 @@ import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
-import com.google.common.collect.Sets;
-
 /**
  * Changes the tags and attributes of files and folders, which {@link Catalog} reads. Each space has its own list of
  * tags; the rights to its top folder apply to that list. Each method is one transaction, and throws FILE_NOT_FOUND,
@@ -65,7 +63,6 @@ public final class Annotations {
     private static final String CREATE = """
             INSERT INTO directory.tag (space, tag) SELECT ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
     private static final String RENAME = "UPDATE directory.tag SET tag = ? WHERE space = ? AND tag = ?";
-    private static final String COUNT_TAGGED = "SELECT count(*) FROM directory.entry_tag WHERE space = ? AND tag = ?";
     private static final String DELETE = "DELETE FROM directory.tag WHERE space = ? AND tag = ?";
 
     /** Changes the tags and attributes of an entry in place. Runs again if the transaction is retried. */
@@ -113,7 +110,6 @@ public final class Annotations {
                     throw FORBIDDEN.because("public files have no tags or attributes; copy the file to your space");
                 }
                 Sql.run(connection, SET_ATTRIBUTES, json, found.space(), found.last());
-                change.rows().add(2 * Sets.difference(tags, oldTags).size(), Objects.toString(json, ""));
                 change.log(Action.ANNOTATE, EntryPath.of(found));
             }
         });
@@ -133,7 +129,6 @@ public final class Annotations {
         directory.run(Action.TAG, FilePath.parse(space, ""), caller, change -> {
             EntryPath top = requireChange(change, space, caller);
             if (create(change.connection(), top.space(), Set.of(tag))) {
-                change.rows().add(1);
                 change.log(Event.of(Action.TAG, top).withDetail("→ " + tag));
             }
         });
@@ -148,8 +143,6 @@ public final class Annotations {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
             if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, top.space(), from) > 0) {
-                change.rows().addRewrittenRows(Sql.first(change.connection(), COUNT_TAGGED, row -> row.getLong(1),
-                        top.space(), to).orElseThrow());
                 change.log(Event.of(Action.TAG, top).withDetail(from + " → " + to));
             }
         });

@@ -4,21 +4,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.connection.GuardedClock;
 import apidrive.directory.log.Event.Removal;
 import apidrive.directory.right.Caller;
 
 /** Adds rows to the log of changes, and deletes old ones. The calling method owns the transaction. */
 public final class ChangeTable {
-    /** The log of a private space keeps at least this time, and the time of its history. */
-    public static final Duration MIN_PRIVATE_RETENTION = Duration.ofDays(30);
-    private static final Duration MIN_PUBLIC_RETENTION = Duration.ofDays(1);
     private static final Duration RETENTION = Duration.ofDays(365);  // the longest time of a history
     private static final int MAX_LISTED = 10_000;  // files of a folder: 600 KB, and a third of a second
     private static final int MAX_LISTED_IN_ALL = 200_000;  // a batch of a rewind can move a thousand folders
@@ -38,8 +32,7 @@ public final class ChangeTable {
               FROM unnest(?::text[], ?::text[], ?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[],
                           ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::boolean[], ?::uuid[], ?::uuid[])
                    AS event (actor, client, space, action, entry, is_folder, path, folders, old_path, old_folders,
-                             detail, removed, is_marker, account, credential)
-            RETURNING octet_length(objects)""";
+                             detail, removed, is_marker, account, credential)""";
     /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
     private static final String MAY_DELETE = """
             position > 0 AND (position < (SELECT max(position) FROM directory.change WHERE space = old.space)
@@ -48,22 +41,17 @@ public final class ChangeTable {
             DELETE FROM directory.change WHERE ctid = ANY (ARRAY(
                 SELECT ctid FROM directory.change AS old WHERE %s AND at < ? ORDER BY at, number LIMIT ?))"""
             .formatted(MAY_DELETE);
-    private static final String SHORTEN = """
-            DELETE FROM directory.change AS old WHERE %s AND space = ? AND at < (
-                SELECT CASE WHEN account IS NULL THEN ?::timestamptz
-                            ELSE LEAST(?::timestamptz, ?::timestamptz - make_interval(days => history_days)) END
-                  FROM directory.space WHERE space = ?)""".formatted(MAY_DELETE);
 
-    /** A new row. {@code onListed} gets the bytes of the list of files that the row has for webhooks. */
-    public record Row(Caller caller, Event event, LongConsumer onListed) {
+    /** A new row. The name of a sender is its detail, unless the event has another. */
+    public record Row(Caller caller, Event event) {
     }
 
     private ChangeTable() {
     }
 
-    /** Adds a row that counts against no limit. */
+    /** Adds one row. */
     public static void add(Connection connection, Caller caller, Instant now, Event event) throws SQLException {
-        add(connection, List.of(new Row(caller, event, bytes -> { })), now);
+        add(connection, List.of(new Row(caller, event)), now);
     }
 
     /** Adds rows in this order, with one statement, after the changes and in their transaction. */
@@ -73,8 +61,7 @@ public final class ChangeTable {
         }
         List<Event> events = rows.stream().map(Row::event).toList();
         long folders = events.stream().filter(event -> event.target().path().isFolder()).count();
-        Iterator<Row> inserted = rows.iterator();
-        Sql.each(connection, INSERT, row -> inserted.next().onListed().accept(row.getLong(1)), now,
+        Sql.run(connection, INSERT, now,
                 (int) Math.min(MAX_LISTED, MAX_LISTED_IN_ALL / Math.max(1, folders)),
                 Sql.array(connection, "text", rows, row -> row.caller().name()),
                 Sql.array(connection, "text", rows, row -> row.caller().client()),
@@ -82,24 +69,17 @@ public final class ChangeTable {
                 Sql.array(connection, "text", events, event -> event.action().text()),
                 Sql.array(connection, "bigint", events, event -> event.target().entry().orElse(null)),
                 Sql.array(connection, "boolean", events, event -> event.target().path().isFolder()),
-                Sql.array(connection, "text", events, Event::path),
+                Sql.array(connection, "text", events, event -> event.target().path().toString()),
                 Sql.array(connection, "text", events, event -> folders(event.target())),
                 Sql.array(connection, "text", events,
                         event -> event.source().map(source -> source.path().toString()).orElse(null)),
                 Sql.array(connection, "text", events, event -> event.source().map(ChangeTable::folders).orElse(null)),
-                Sql.array(connection, "text", events, event -> event.detail().orElse(null)),
+                Sql.array(connection, "text", rows, row -> row.event().detail().or(row.caller()::sender).orElse(null)),
                 Sql.array(connection, "text", events, event -> event.removal().map(Removal::versionId).orElse(null)),
                 Sql.array(connection, "boolean", events,
                         event -> event.removal().filter(Removal::isNewMarker).isPresent()),
                 Sql.array(connection, "uuid", rows, row -> row.caller().account().orElse(null)),
                 Sql.array(connection, "uuid", rows, row -> row.caller().actor().signIn().orElse(null)));
-    }
-
-    /** Makes room in a space: keeps 30 days and the time of its history, or in a public space one day. */
-    public static void shorten(Connection connection, int space, Instant now) throws SQLException {
-        Instant guarded = GuardedClock.read(connection, now);
-        Sql.run(connection, SHORTEN, space, guarded.minus(MIN_PUBLIC_RETENTION), guarded.minus(MIN_PRIVATE_RETENTION),
-                guarded, space);
     }
 
     /** Deletes up to {@code limit} rows that are older than a year, the oldest first. Returns their number. */

@@ -1,7 +1,5 @@
 package apidrive.directory.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Optional;
 
 import apidrive.directory.Action;
@@ -19,9 +17,6 @@ public record Event(Action action, EntryPath target, Optional<EntryPath> source,
         Optional<Removal> removal) {
     /** The detail of a move from or to another space. It has no name, because a reader may not know that space. */
     public static final String OTHER_SPACE = "another space";
-
-    private static final int ABBREVIATED_BYTES = 255;  // with its row, less than the 512 bytes of a public entry
-    private static final String ELLIPSIS = "…";
 
     /** The id of a version that was deleted, or of a delete marker that was added. */
     public record Removal(String versionId, boolean isNewMarker) {
@@ -41,32 +36,5 @@ public record Event(Action action, EntryPath target, Optional<EntryPath> source,
 
     public Event withRemoval(Optional<Removal> ofVersion) {
         return new Event(action, target, source, detail, ofVersion);
-    }
-
-    /** What the row counts beyond the bytes of each row and its list of objects, like {@code text_bytes}. */
-    public int textBytes() {
-        int folders = target.folders().size() + source.map(from -> from.folders().size()).orElse(0);
-        String texts = path() + source.map(from -> from.path().toString()).orElse("") + detail.orElse("");
-        return texts.getBytes(UTF_8).length + (isDeletion() ? 0 : Long.BYTES * folders);
-    }
-
-    /**
-     * The path as the log has it. No limit refuses the end of a share or a deletion in a public space, so their paths
-     * have at most 255 bytes, without the middle of a longer one.
-     */
-    String path() {
-        String path = target.path().toString();
-        byte[] bytes = path.getBytes(UTF_8);
-        boolean isUnlimited = action == Action.UNSHARE || isDeletion() && target.path().isPublic();
-        if (!isUnlimited || bytes.length <= ABBREVIATED_BYTES) {
-            return path;
-        }
-        int end = (ABBREVIATED_BYTES - ELLIPSIS.getBytes(UTF_8).length) / 2;
-        return (new String(bytes, 0, end, UTF_8) + ELLIPSIS + new String(bytes, bytes.length - end, end, UTF_8))
-                .replace("\uFFFD", "");  // the remains of a character that was cut
-    }
-
-    private boolean isDeletion() {
-        return action == Action.TRASH || action == Action.DELETE || action == Action.PURGE || action == Action.PRUNE;
     }
 }

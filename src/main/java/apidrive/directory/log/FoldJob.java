@@ -11,6 +11,7 @@ import apidrive.common.job.Job;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.ledger.Ledger;
 
 /** Folds the waiting rows of all spaces. The spaces take turns, so that a large change in one delays no other. */
 public final class FoldJob implements Job {
@@ -35,7 +36,7 @@ public final class FoldJob implements Job {
 
     @Override
     public String description() {
-        return "Puts new rows of the log of changes in order, and updates the sizes of folders and the index of names";
+        return "Puts the log of changes in order, and updates the ledger, the sizes of folders and the index of names";
     }
 
     @Override
@@ -50,6 +51,7 @@ public final class FoldJob implements Job {
         if (last != 0) {
             return Duration.ZERO;
         }
+        hasMore |= database.inTransactionByIndex(Ledger::fold);
         Duration wait = hasMore ? PAUSE : IDLE;
         hasMore = false;
         return wait;

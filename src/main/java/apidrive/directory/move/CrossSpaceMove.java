@@ -21,7 +21,7 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.VisibleHistory;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 import apidrive.directory.right.Caller;
@@ -76,7 +76,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         MovedRows.write(tree);
         MovedShares.move(tree);
         tree.deleteList();
-        target.addUsed(Quota.usedBy(connection, folder.space(), tree.entry()));
+        target.addUsed(Ledger.usedBy(connection, folder.space(), tree.entry()));
         return Event.of(Action.MOVE, EntryPath.of(folder, to.key(), tree.entry()));
     }
 
@@ -86,7 +86,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
             throw Change.exists(to);
         }
         FileVersion version = moved.current().orElseThrow();
-        SharedContents.add(target, moved.space(), folder.space(), List.of(version.content()));
+        SharedContents.add(target.connection(), moved.space(), folder.space(), List.of(version.content()));
         return Event.of(Action.WRITE,
                 new FileWrite(target, VersionDraft.of(version)).to(target.lock(to), Precondition.NONE).file());
     }

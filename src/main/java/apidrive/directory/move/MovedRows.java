@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.RowUsage;
 
 /** Writes the contents, entries, versions and properties of a {@link MovedTree} into its target. */
 final class MovedRows {
@@ -28,14 +27,6 @@ final class MovedRows {
                        OFFSET 0) AS found)
             """;
     private static final String CONTENTS = WITH_VERSIONS + "SELECT content FROM versions";
-    private static final String ROW_BYTES = WITH_VERSIONS + """
-            SELECT COALESCE(sum(bytes), 0) FROM (
-                SELECT %1$d + %2$d * octet_length(key) + COALESCE(octet_length(attributes::text), 0) + COALESCE(
-                       (SELECT %1$d + octet_length(properties::text) FROM directory.dead_properties
-                         WHERE space = source AND entry = old), 0) FROM entries
-                 UNION ALL
-                SELECT %3$s FROM versions) AS added (bytes)"""
-            .formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES, RowUsage.VERSION_BYTES);
     /**
      * One statement, because the versions depend on the entries as they were. Object lock does not go along: only the
      * owner of the target may turn it on there.
@@ -69,9 +60,7 @@ final class MovedRows {
     private MovedRows() {
     }
 
-    /** Throws QUOTA_EXCEEDED if the target has no room for the rows. */
     static void write(MovedTree tree) throws SQLException {
-        tree.requireRoom(ROW_BYTES);
         addContents(tree);
         if (tree.hasReturning()) {
             ReturningEntries.prepare(tree);
@@ -85,7 +74,7 @@ final class MovedRows {
             Sql.bind(query, tree.values());
             try (ResultSet rows = query.executeQuery()) {
                 for (List<UUID> batch = nextBatch(rows); !batch.isEmpty(); batch = nextBatch(rows)) {
-                    SharedContents.add(tree.target(), tree.source(), tree.folder().space(), batch);
+                    SharedContents.add(tree.target().connection(), tree.source(), tree.folder().space(), batch);
                 }
             }
         }

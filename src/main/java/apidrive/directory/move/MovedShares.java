@@ -16,7 +16,6 @@ import apidrive.directory.share.Shares;
  * because the statistics of PostgreSQL know none in their space.
  */
 final class MovedShares {
-    private static final int ROWS = 3;  // of one share: right, share and origin
     /** Waits for downloads that are being counted. Skips open buckets, and shares with the target's owner. */
     private static final String COPY = MovedTree.WITH_MOVED + """
             , surviving AS (
@@ -54,7 +53,6 @@ final class MovedShares {
         int space = tree.folder().space();
         List<Copied> copied = Sql.rows(connection, COPY, row -> new Copied(row.getObject(1, UUID.class),
                 row.getString(2)), tree.values(Shares.owner(connection, tree.folder().path())));
-        tree.target().rows().add(ROWS * copied.size());  // first, so that those of a refused move count as written
         Shares.requireFewEnough(connection, space, copied.stream().map(Copied::subject).distinct().toList());
         Origins.moveShares(connection, copied.stream().map(Copied::id).toList(), space);
         Sql.run(connection, DELETE, tree.values());

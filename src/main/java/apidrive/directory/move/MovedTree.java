@@ -88,12 +88,6 @@ record MovedTree(Change target, int source, Found folder, long entry, boolean ha
         return Stream.concat(Stream.of(source, folder.space(), target.now()), Stream.of(more)).toArray();
     }
 
-    /** Counts the bytes of rows that a query on {@link #WITH_MOVED} returns. Throws QUOTA_EXCEEDED unless they fit. */
-    void requireRoom(String query) throws SQLException {
-        target.rows().requireRoom(target.connection(), folder.path().space(), target.caller(), 0,
-                Sql.first(target.connection(), query, row -> row.getLong(1), values()).orElseThrow());
-    }
-
     void deleteList() throws SQLException {
         Sql.run(target.connection(), DELETE_LIST, folder.space());
     }

@@ -114,14 +114,14 @@ public final class Renames {
                 source.filter(Renames::isTemporary).isPresent(), now.minus(MAX_PAUSE), now);
     }
 
-    /** Ends the shares of a file that was moved onto another; returns the number of changed rows. */
-    public static int endShares(Connection connection, int space, long file) throws SQLException {
-        return 2 * Sql.run(connection, END_SHARES, space, file);
+    /** Ends the shares of a file that was moved onto another. */
+    public static void endShares(Connection connection, int space, long file) throws SQLException {
+        Sql.run(connection, END_SHARES, space, file);
     }
 
-    /** Takes the document of a save off the list of the trash; returns how many shares resume. */
-    public static int takeBack(Connection connection, int space, long file) throws SQLException {
-        return Sql.run(connection, TAKE_BACK, space, file);
+    /** Takes the document of a save off the list of the trash, so that its shares resume. */
+    public static void takeBack(Connection connection, int space, long file) throws SQLException {
+        Sql.run(connection, TAKE_BACK, space, file);
     }
 
     /**

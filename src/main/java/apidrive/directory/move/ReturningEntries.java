@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.RowUsage;
 import apidrive.directory.history.Places;
 
 /** Prepares the rows in the trash of the target that the returning entries of a {@link MovedTree} use again. */
@@ -28,16 +27,6 @@ final class ReturningEntries {
                        SELECT * FROM directory.entry WHERE space = target AND entry = moved.entry LIMIT 1) AS found
                  WHERE is_returning AND (found.parent, found.key) <> (moved.parent, moved.key))
             """;
-    /** Each item of the trash has its whole path, so the rows can be far larger than those of the moved tree. */
-    private static final String ROW_BYTES = WITH_LEAVING + """
-            SELECT COALESCE(sum(bytes), 0) FROM (
-                SELECT %s FROM leaving
-                 UNION ALL
-                SELECT children * (%d + octet_length(path)) + key_bytes
-                  FROM (SELECT space, parent, count(*) AS children, sum(octet_length(key)) AS key_bytes
-                          FROM staying GROUP BY space, parent) AS folder,
-                       directory.locate(space, parent)) AS added (bytes)"""
-            .formatted(RowUsage.PLACE_BYTES, RowUsage.ROW_BYTES);
     private static final String TAKE_APART = WITH_LEAVING + """
             , saved AS (%s),
             items AS (
@@ -58,34 +47,28 @@ final class ReturningEntries {
                AND entry = ANY (ARRAY(SELECT entry FROM moved WHERE is_returning))""";
     /** The last version that a returning file had may have been replaced or touched since. */
     private static final String UPDATE_LAST_VERSIONS = MovedTree.WITH_MOVED + """
-            , updated AS (
-                UPDATE directory.version
-                   SET (media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags, replaced_at,
-                        retired_at) = (
-                       SELECT media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags,
-                              replaced_at, retired_at
-                         FROM directory.version AS original
-                        WHERE space = (SELECT source FROM given)
-                          AND entry = version.entry AND original.version = version.version)
-                 WHERE ctid = ANY (ARRAY(
-                       SELECT (SELECT ctid FROM directory.version
-                                WHERE space = target AND entry = moved.entry ORDER BY version DESC LIMIT 1)
-                         FROM moved WHERE is_returning AND right(key, 1) <> '/'))
-                RETURNING %s AS bytes)
-            SELECT sum(bytes) FROM updated""".formatted(RowUsage.VERSION_BYTES);
+            UPDATE directory.version
+               SET (media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags, replaced_at,
+                    retired_at) = (
+                   SELECT media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags,
+                          replaced_at, retired_at
+                     FROM directory.version AS original
+                    WHERE space = (SELECT source FROM given)
+                      AND entry = version.entry AND original.version = version.version)
+             WHERE ctid = ANY (ARRAY(
+                   SELECT (SELECT ctid FROM directory.version
+                            WHERE space = target AND entry = moved.entry ORDER BY version DESC LIMIT 1)
+                     FROM moved WHERE is_returning AND right(key, 1) <> '/'))""";
 
     private ReturningEntries() {
     }
 
-    /** Throws QUOTA_EXCEEDED if the target has no room for the rows. */
     static void prepare(MovedTree tree) throws SQLException {
         Connection connection = tree.target().connection();
-        tree.requireRoom(ROW_BYTES);
         Sql.run(connection, TAKE_APART, tree.values(tree.target().now()));
         for (String table : new String[] {"trash", "right", "dead_properties"}) {
             Sql.run(connection, DELETE_ATTACHED.formatted(table), tree.values());
         }
-        tree.target().rows().addRewritten(
-                Sql.first(connection, UPDATE_LAST_VERSIONS, row -> row.getLong(1), tree.values()).orElseThrow());
+        Sql.run(connection, UPDATE_LAST_VERSIONS, tree.values());
     }
 }

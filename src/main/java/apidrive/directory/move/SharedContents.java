@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.Change;
 import apidrive.directory.store.PieceSets;
 
 /**
@@ -25,7 +24,7 @@ public final class SharedContents {
                           inline
                      FROM directory.content WHERE space = ? AND content = pin FOR SHARE) AS found
                 ON CONFLICT DO NOTHING
-            RETURNING content, size, COALESCE(octet_length(inline), 0)""";
+            RETURNING content""";
     private static final String COPY_PARTS = """
             INSERT INTO directory.part (space, pin, content, number, root, size, aes_key, deflated, md5, sha256,
                                        checksum, stored_at)
@@ -39,28 +38,19 @@ public final class SharedContents {
                    SELECT DISTINCT unnest(target.earlier_copies || source.earlier_copies || source.copies))
               FROM directory.space AS source WHERE target.space = ? AND source.space = ?""";
 
-    private record Added(UUID content, long size, int inlineBytes) {
-    }
-
     private SharedContents() {
     }
 
-    /** Adds those of the contents that the space {@code to} lacks, and counts them in {@code target}. */
-    static void add(Change target, int from, int to, Collection<UUID> contents) throws SQLException {
-        Connection connection = target.connection();
-        List<Added> added = Sql.rows(connection, COPY,
-                row -> new Added(row.getObject(1, UUID.class), row.getLong(2), row.getInt(3)),
-                to, connection.createArrayOf("uuid", contents.toArray()), from);
-        if (added.isEmpty()) {
-            return;
+    /** Adds those of the contents that the space {@code to} lacks. */
+    static void add(Connection connection, int from, int to, Collection<UUID> contents) throws SQLException {
+        List<UUID> added = Sql.rows(connection, COPY, row -> row.getObject(1, UUID.class), to,
+                connection.createArrayOf("uuid", contents.toArray()), from);
+        if (!added.isEmpty()) {
+            Array ids = connection.createArrayOf("uuid", added.toArray());
+            Sql.run(connection, COPY_PARTS, to, ids, from);
+            PieceSets.share(connection, from, to, ids);
+            noteCopies(connection, from, to);
         }
-        Array ids = Sql.array(connection, "uuid", added, Added::content);
-        int parts = Sql.run(connection, COPY_PARTS, to, ids, from);
-        target.rows().add(added.size() + parts);
-        target.rows().addRewritten(added.stream().mapToLong(Added::inlineBytes).sum());
-        target.rows().add(PieceSets.share(connection, from, to, ids));  // last, because it may refuse
-        target.addStored(added.stream().mapToLong(Added::size).sum());
-        noteCopies(connection, from, to);
     }
 
     /** Notes that the space {@code to} gets bytes that were stored for the space {@code from}. */

@@ -18,7 +18,6 @@ import apidrive.directory.right.Caller;
 import apidrive.object.ContentKey;
 import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
-import apidrive.object.owner.OwnerUsage;
 
 /**
  * Objects that a client has uploaded only to save them as a file: its own, which end within a day. The transaction
@@ -30,8 +29,7 @@ public final class StagedObjects {
     private static final Duration RETRY_TIME = Duration.ofMinutes(5);
 
     private static final String STAGED = "directory.object_pin WHERE root = ? AND uploader = ANY (?) AND ends_at <= ?";
-    private static final String COST =
-            "SELECT sum(size + directory.row_bytes(directory.weigh(object_pin))) FROM " + STAGED;
+    private static final String SIZE = "SELECT sum(size) FROM " + STAGED;
     private static final String DELETE = "DELETE FROM " + STAGED + " RETURNING pin, owner, size";
 
     private final Directory directory;
@@ -50,7 +48,7 @@ public final class StagedObjects {
     /** Checks like {@link Directory#requirePut}, and returns the room that is left once the object is deleted. */
     public long requirePut(FilePath path, Caller caller, Precondition condition, ChunkId root) {
         long room = directory.requirePut(path, caller, condition);
-        return room == Long.MAX_VALUE ? room : room + database.first(COST, row -> row.getLong(1), root.uuid(),
+        return room == Long.MAX_VALUE ? room : room + database.first(SIZE, row -> row.getLong(1), root.uuid(),
                 proofs(root, caller), directory.now().plus(MAX_LIFETIME)).orElseThrow();
     }
 
@@ -61,9 +59,6 @@ public final class StagedObjects {
                     change.now().plus(MAX_LIFETIME));
             PendingReleases.add(change.connection(), pins,
                     Collections.min(List.of(change.releaseAt(), change.now().plus(RETRY_TIME))));
-            if (path.isPublic()) {  // no bytes arrive, so no reservation keeps parallel requests within the limit
-                OwnerUsage.lock(change.connection(), caller.owner());
-            }
         });
     }
 

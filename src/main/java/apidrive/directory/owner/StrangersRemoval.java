@@ -107,7 +107,7 @@ public final class StrangersRemoval {
             return !folders.isEmpty() || Sql.run(connection, PASS_ON, owned) > 0
                     || Sql.run(connection, PASS_ON_TRASH, owned) > 0;
         }
-        change.addStored(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
+        FileRows.release(connection, space, contents, change.releaseAt());
         Map<Long, EntryPath> paths = EntryPath.find(connection, top, files);
         EntryRows.repairAfterDeletion(connection, space, files, change.now());
         Set<Long> kept = EntryPath.find(connection, top, files).keySet();

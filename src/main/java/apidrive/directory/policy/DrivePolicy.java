@@ -21,19 +21,21 @@ import java.util.Optional;
  * @param maxRetentionDays   the longest retention of object lock that a client can set, 1 to 100,000 days
  * @param links              what is demanded of links
  * @param searchesContents   whether the words in files are indexed, except in spaces that opt out
+ * @param maxFiles           the most files, folders and earlier versions in one space
  */
 public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
         boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores,
-        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links, boolean searchesContents) {
+        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links, boolean searchesContents, long maxFiles) {
     private static final int DEFAULT_RETENTION_DAYS = 365;
+    private static final long DEFAULT_MAX_FILES = 100_000_000;  // what one PostgreSQL server is designed for
     private static final int MAX_DAYS = 100_000;  // far beyond any law, and within the years that clients can read
 
     /** The policy of a new drive. */
     public static final DrivePolicy OPEN = new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS,
-            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false);
+            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false, DEFAULT_MAX_FILES);
     /** What a node assumes until it has learned the policy of the drive that it joins. */
     public static final DrivePolicy PRIVATE = new DrivePolicy(true, PublicAccess.NONE, List.of(), false,
-            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false);
+            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false, DEFAULT_MAX_FILES);
 
     public static final String PUBLIC_ACCESS = "PublicAccess";
     public static final String OLDER_PROTOCOLS = "OlderProtocols";
@@ -45,6 +47,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public static final String LINKS_NEED_PASSWORD = "LinksNeedPassword";
     public static final String MAX_LINK_DAYS = "MaxLinkDays";
     public static final String SEARCH_IN_CONTENTS = "SearchInContents";
+    public static final String MAX_FILES = "MaxFiles";
     private static final String IS_CLAIMED = "IsClaimed";
 
     public DrivePolicy {
@@ -71,7 +74,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
                 .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
                 .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays)
-                .with(SEARCH_IN_CONTENTS, searchesContents));
+                .with(SEARCH_IN_CONTENTS, searchesContents).with(MAX_FILES, maxFiles));
     }
 
     /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
@@ -86,7 +89,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 days(changes, MAX_RETENTION_DAYS).orElse(maxRetentionDays),
                 new LinkRules(flag(changes, LINKS_NEED_PASSWORD).orElse(links.needsPassword()),
                         has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays()),
-                flag(changes, SEARCH_IN_CONTENTS).orElse(searchesContents));
+                flag(changes, SEARCH_IN_CONTENTS).orElse(searchesContents),
+                changes.get(MAX_FILES).map(value -> positive(MAX_FILES, value, Long.MAX_VALUE)).orElse(maxFiles));
     }
 
     /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
@@ -95,7 +99,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
                 olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
                 isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores,
-                allowsPublicBuckets, maxRetentionDays, links, searchesContents);
+                allowsPublicBuckets, maxRetentionDays, links, searchesContents, maxFiles);
     }
 
     /** Whether the document has this member, even if its value is null. */
@@ -123,15 +127,15 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     }
 
     private static Optional<Integer> days(Document changes, String member) {
-        return changes.get(member).map(value -> days(member, value));
+        return changes.get(member).map(value -> (int) positive(member, value, MAX_DAYS));
     }
 
-    private static int days(String member, Object value) {
-        long days = value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : 0;
-        if (days < 1 || days > MAX_DAYS) {
-            throw MALFORMED.because(member + " must be a whole number from 1 to " + MAX_DAYS);
+    private static long positive(String member, Object value, long max) {
+        long number = value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : 0;
+        if (number < 1 || number > max) {
+            throw MALFORMED.because(member + " must be a whole number from 1 to " + max);
         }
-        return (int) days;
+        return number;
     }
 
     private static long bytes(Object value) {

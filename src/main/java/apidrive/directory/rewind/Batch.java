@@ -23,7 +23,6 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FolderRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.RowUsage;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.rewind.BatchRows.Row;
 
@@ -98,8 +97,7 @@ final class Batch {
         List<Step> steps = next.stream().takeWhile(step -> step.isLike(next.get(0))).toList();
         if (!steps.isEmpty()) {
             long start = System.nanoTime();
-            boolean isSkipped = size.get() == 0 || RowUsage.endsRewind(connection, rewind.path().space());
-            int succeeded = isSkipped ? 0 : runInTime(steps, size.get());
+            int succeeded = size.get() == 0 ? 0 : runInTime(steps, size.get());
             boolean isFast = System.nanoTime() - start < FAST.toNanos();
             int nextSize = Math.max(1, Math.min(MAX_STEPS, isFast ? 2 * size.get() : size.get()));
             int last = steps.get(steps.size() - 1).number();

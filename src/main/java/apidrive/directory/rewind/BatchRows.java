@@ -16,10 +16,9 @@ import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.RowUsage;
 import apidrive.directory.history.History;
 import apidrive.directory.history.Places;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.log.EntryPath;
 import apidrive.directory.log.Event;
 
@@ -111,11 +110,11 @@ final class BatchRows {
             switched AS (
                 UPDATE directory.entry SET version = next, stored_at = now
                   FROM chosen, given WHERE entry.ctid = file_row)
-            SELECT entry, %s,
+            SELECT entry,
                    (SELECT size FROM directory.content WHERE space = chosen.space AND content = chosen.content)
                    - (SELECT size * retires::integer FROM directory.content
                        WHERE space = chosen.space AND content = current_content)
-              FROM chosen""".formatted(RowUsage.VERSION_TEXTS);
+              FROM chosen""";
 
     /**
      * A file or folder as it is now.
@@ -174,13 +173,12 @@ final class BatchRows {
             return;
         }
         List<Row> live = rows.stream().filter(Row::usesQuota).toList();
-        change.addUsed(-Quota.usedBy(connection, top.space(), live.stream().map(Row::entry).toList()));
+        change.addUsed(-Ledger.usedBy(connection, top.space(), live.stream().map(Row::entry).toList()));
         Array entries = array("bigint", rows, Row::entry);
         move(entries, array("bigint", rows, row -> null),
                 array("text", rows, row -> row.entry() + (row.key().endsWith("/") ? "/" : "")));
         Sql.run(connection, ADD_TO_TRASH, entries, array("text", rows, row -> row.path().path().toString()),
                 change.now(), top.space());
-        rows.forEach(row -> change.rows().add(2, row.path().path().toString()));
         change.log(live.stream().map(row -> Event.of(Action.TRASH, row.path())).toList());
     }
 
@@ -188,7 +186,7 @@ final class BatchRows {
     void move(List<Step> steps, Map<Long, Row> found, Map<Long, Location> targets) throws SQLException {
         List<Step> moved = steps.stream().filter(step -> found.containsKey(step.entry())).toList();
         List<Step> created = steps.stream().filter(step -> !found.containsKey(step.entry())).toList();
-        change.addUsed(Quota.usedBy(connection, top.space(),
+        change.addUsed(Ledger.usedBy(connection, top.space(),
                 moved.stream().map(Step::entry).filter(entry -> !found.get(entry).usesQuota()).toList()));
         Array entries = array("bigint", moved, Step::entry);
         Sql.run(connection, REMOVE_FROM_TRASH, top.space(), entries);
@@ -202,7 +200,6 @@ final class BatchRows {
             events.add(from == null ? Event.of(Action.CREATE, to)
                     : from.folder().isLive() ? Event.of(Action.MOVE, to).from(from.path())
                     : Event.of(Action.RESTORE, to));
-            change.rows().addEntry(top.path(), step.key());
         }
         change.log(events);
     }
@@ -210,9 +207,7 @@ final class BatchRows {
     /** Gives live files a copy of an earlier version; returns how many of them still had that version. */
     int revert(List<Step> steps, Map<Long, Row> found) throws SQLException {
         List<Event> events = Sql.rows(connection, REVERT, row -> {
-            change.rows().add(1);
-            change.rows().addText(row.getLong(2));
-            change.addUsed(row.getLong(3));
+            change.addUsed(row.getLong(2));
             return Event.of(Action.WRITE, found.get(row.getLong(1)).path());
         }, top.space(), change.now(), change.caller().account().orElse(null), array("bigint", steps, Step::entry),
                 array("integer", steps, Step::version),

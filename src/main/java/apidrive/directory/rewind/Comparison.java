@@ -78,7 +78,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
                        ?::text COLLATE "C" AS path, ?::integer AS names, ?::bigint AS max_bytes),
             given AS MATERIALIZED (
                 SELECT * FROM asked
-                 WHERE (%5$s) <= (SELECT LEAST(row_limit, max_bytes) FROM directory.space WHERE space = asked.space)),
+                 WHERE (%5$s) <= max_bytes),
             past (entry, parent, key, path, names, is_shared) AS (
                 SELECT earlier, parent, key, path, names, %1$s FROM given WHERE earlier IS NOT NULL
                  UNION ALL

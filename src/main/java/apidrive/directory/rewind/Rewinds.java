@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.common.batch.RowWriter;
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
@@ -23,8 +21,6 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
-import apidrive.directory.RowUsage;
-import apidrive.directory.history.Quota;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.listing.Listing;
 import apidrive.directory.log.ChangeTable;
@@ -42,7 +38,6 @@ import apidrive.directory.right.Caller;
 public final class Rewinds {
     /** A comparison reads the whole folder, about 30,000 files a second. */
     private static final Duration MAX_COMPARISON = Duration.ofMinutes(10);
-    private static final int STEP_BYTES = 128;  // a row of a plan with its index entry
     /** How long the request itself runs steps, so that a small rewind has ended when the client gets its answer. */
     private static final Duration IN_REQUEST = Duration.ofSeconds(3);
 
@@ -79,8 +74,6 @@ public final class Rewinds {
 
     private final Directory directory;
     private final Database database;
-    /** The steps of a plan that is rolled back or stopped are dead rows, which no quota counts. */
-    private final WriteBudget planBudget = new WriteBudget();
 
     public Rewinds(Directory directory, Database database) {
         this.directory = directory;
@@ -119,15 +112,12 @@ public final class Rewinds {
     /**
      * Begins to rewind the folder that has or had this path, and runs its steps for a few seconds; {@link RewindJob}
      * runs the rest. Repeating the call meanwhile does no harm. Throws REWIND_RUNNING if the space has another rewind
-     * that has not finished. Throws QUOTA_EXCEEDED if the space has twice the rows that its limit allows, or
-     * {@linkplain Quota#requireReserve far too many bytes}, and NO_FREE_SLOT if the disk is full and the caller has
-     * used its allowance.
+     * that has not finished. Throws NO_FREE_SLOT if the disk is full.
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
         read(folder, moment, caller, past -> compare(past, folder, caller));  // checks the rights and the path
-        planBudget.await(RowWriter.of(caller.owner()));
-        planBudget.requireShortWait(RowWriter.of(caller.owner()));
+        directory.room().requireNotFull();
         if (read(folder, moment, caller, past -> needsParent(compare(past, folder, caller), folder))) {
             directory.createFolder(folder.parent(), caller);
         }
@@ -139,7 +129,7 @@ public final class Rewinds {
                 rewind = Batch.runNext(directory, database, rewind);
             }
         } catch (ProblemException e) {
-            if (e.problem() != BUSY) {  // the client has used its budget for large changes, and the job has none
+            if (e.problem() != BUSY) {  // the job runs the rest
                 throw e;
             }
         }
@@ -147,7 +137,7 @@ public final class Rewinds {
     }
 
     private Comparison compare(Past past, FilePath folder, Caller caller) throws SQLException {
-        return Comparison.of(past, folder, caller, directory.diskLimit().room());
+        return Comparison.of(past, folder, caller, directory.room().bytes());
     }
 
     /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */
@@ -172,7 +162,6 @@ public final class Rewinds {
             return false;
         }
         Past past = comparison.past();
-        requireReserves(past, folder);
         Sql.first(past.connection(), FIND, Rewind::of, folder.space()).filter(last -> !last.isFinished())
                 .ifPresent(running -> requireSame(running, folder, past.moment()));
         Optional<String> obstacle = TimeLimit.extend(past.connection(), MAX_COMPARISON, connection -> Sql.first(
@@ -184,22 +173,14 @@ public final class Rewinds {
         return true;
     }
 
-    private static void requireReserves(Past past, FilePath folder) throws SQLException {
-        RowUsage.requireReserve(past.connection(), folder.space());
-        Quota.requireReserve(past.connection(), folder.space());
-    }
-
     private Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
         Connection connection = past.connection();
-        requireReserves(past, folder);
         Comparison comparison = compare(past, folder, caller);
         if (Sql.run(connection, START, past.space(), folder.toString(), comparison.target().path().toString(),
                 past.moment(), now, caller.name(), caller.client(), caller.account().orElse(null)) == 0) {
             return requireSame(find(connection, folder.space()), folder, past.moment());
         }
         Sql.each(connection, PLAN, row -> {
-            planBudget.add(RowWriter.of(caller.owner()), row.getLong(1) * STEP_BYTES);
-            directory.diskLimit().add(caller, row.getLong(1) * (STEP_BYTES + RowUsage.ROW_BYTES));
             if (row.getString(2) != null) {
                 throw Comparison.refusal(row.getString(2));
             }
@@ -210,7 +191,6 @@ public final class Rewinds {
             Event start = Event.of(Action.REWIND, EntryPath.of(PathLookup.find(connection, folder, caller)))
                     .withDetail(past.moment().toString());
             ChangeTable.add(connection, caller, now, start);
-            RowUsage.add(connection, folder.space(), RowUsage.ROW_BYTES + start.textBytes());
         }
         return rewind;
     }

@@ -65,7 +65,6 @@ public final class BucketSettings {
             }
             if (value.isPresent()) {
                 Sql.run(change.connection(), PUT, bucket.space(), bucket.entry(), name.name(), value.get());
-                change.rows().add(1, value.get());
             } else {
                 Sql.run(change.connection(), DELETE, bucket.space(), bucket.entry(), name.name());
             }

@@ -136,7 +136,6 @@ public final class KeyDeletions {
             deleteVersion(change, key, history(change, key, file), item.get());
         }
         Found found = file.found();
-        change.rows().addDeletion(found.path());
         Optional<String> added = marker.filter(id -> deletion.versionId().isEmpty());
         Event event = Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
                 deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent())));
@@ -183,7 +182,6 @@ public final class KeyDeletions {
     private static void insert(Change change, KeyHistory history, Long file, UUID marker) throws SQLException {
         Sql.run(change.connection(), INSERT, file, marker, change.now(), history.bucket().space(),
                 history.bucket().entry(), history.key());
-        change.rows().addDeletedKey(history.key());
     }
 
     /** Deletes a version or marker. If the next version becomes the latest and is in the trash, restores its file. */

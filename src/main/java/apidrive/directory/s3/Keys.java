@@ -148,7 +148,6 @@ public final class Keys {
                 return;
             }
             Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
-            change.rows().add(0, FileRows.json(tags));
             change.log(Action.ANNOTATE, EntryPath.of(PathLookup.find(change.connection(), key.path(), caller)));
         });
     }
@@ -220,7 +219,6 @@ public final class Keys {
         if (isNextVersion && mayDelete) {
             VersionRetirement.afterOverwrite(change, target);
         }
-        change.rows().add(0, FileRows.json(attributes.tags()));
         change.log(Action.WRITE, written.file());
         return new KeyVersion(bucket, KeyVersion.id(id), true, false, change.now(), Optional.of(written.version()),
                 attributes);

@@ -109,7 +109,7 @@ public final class LifecycleJob implements Job {
             database.update(SAVE, scan.day(), delete(scan, batch.get()), now, scan.id());
             return;
         }
-        directory.run(Action.UPLOAD, Bucket.path(scan.space(), scan.bucketName()), Caller.LIFECYCLE, change -> {
+        directory.run(Action.ABORT, Bucket.path(scan.space(), scan.bucketName()), Caller.LIFECYCLE, change -> {
             if (isInForce(change, scan)) {
                 scan.endUploads(change);
                 Instant today = GuardedClock.read(change.connection(), now).truncatedTo(DAYS);

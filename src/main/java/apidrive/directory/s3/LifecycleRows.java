@@ -64,7 +64,6 @@ record LifecycleRows(Connection connection, int space, long bucket) {
         UUID id = UUID.randomUUID();
         Instant today = GuardedClock.read(connection, change.now()).truncatedTo(DAYS);
         Sql.run(connection, INSERT, space, bucket, id, today, change.now().plus(FIRST_WAIT));
-        change.rows().add(1);
         for (int number = 0; number < rules.size(); number++) {
             LifecycleRule rule = rules.get(number);
             Filter filter = rule.filter();
@@ -75,7 +74,6 @@ record LifecycleRows(Connection connection, int space, long bucket) {
                     rule.current().date().orElse(null), rule.current().removesMarkers().orElse(null),
                     rule.noncurrent().days().orElse(null), rule.noncurrent().keptVersions().orElse(null),
                     rule.uploadDays().orElse(null));
-            change.rows().add(1, rule.id(), rule.prefix(), tags);
         }
         return id;
     }

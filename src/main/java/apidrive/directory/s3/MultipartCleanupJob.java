@@ -11,7 +11,6 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.CleanupTurns;
-import apidrive.directory.history.Quota;
 
 /** Deletes multipart uploads that have expired, one in each step. Spaces take turns. */
 public final class MultipartCleanupJob implements Job {
@@ -59,10 +58,10 @@ public final class MultipartCleanupJob implements Job {
         return turns.runNext(now) || database.update(END_ORPHANS, now, now) > 0 ? PAUSE : IDLE;
     }
 
-    private Quota.Growth deleteOne(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
+    private void deleteOne(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         Optional<UUID> due = Sql.first(connection, DUE, row -> row.getObject(1, UUID.class), now, turn.space());
-        long freed = due.isEmpty() ? 0
-                : MultipartRows.delete(connection, turn.space(), due.get(), now.plus(restoreWindow));
-        return Quota.Growth.ofParts(-freed);
+        if (due.isPresent()) {
+            MultipartRows.delete(connection, turn.space(), due.get(), now.plus(restoreWindow));
+        }
     }
 }

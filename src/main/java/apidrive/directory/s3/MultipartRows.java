@@ -89,8 +89,6 @@ public final class MultipartRows {
                 change.now().plus(LIFETIME), change.caller().credential().orElse(null), settings.acl().text(),
                 settings.lock().modeName(), settings.lock().retainUntil().orElse(null),
                 settings.lock().legalHold().orElse(null));
-        change.rows().add(1, upload.key().bucket(), upload.key().key(), FileRows.json(settings.label().headers()),
-                FileRows.json(settings.metadata()), FileRows.json(settings.tags()));
     }
 
     /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */
@@ -173,11 +171,10 @@ public final class MultipartRows {
         return PageLimit.bytes(upload.key().bucket() + upload.key().key());
     }
 
-    /** Deletes a locked upload with the parts that it still has; returns the bytes that this frees. */
-    public static long delete(Connection connection, int space, UUID id, Instant releaseAt) throws SQLException {
-        long freed = PartRows.deleteAll(connection, space, id, releaseAt);
+    /** Deletes a locked upload with the parts that it still has. */
+    public static void delete(Connection connection, int space, UUID id, Instant releaseAt) throws SQLException {
+        PartRows.deleteAll(connection, space, id, releaseAt);
         Sql.run(connection, DELETE, space, id);
-        return freed;
     }
 
     /** Deletes the uploads of an exclusively locked space. Their pins are released when they would have expired. */

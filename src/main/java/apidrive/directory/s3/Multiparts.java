@@ -160,7 +160,6 @@ public final class Multiparts {
                 PendingReleases.add(connection, List.of(unused), change.now());
                 return upload.result();
             }
-            change.rows().addRewrittenRows(stored.size());
             change.addContent(upload.space(), list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
             KeyVersion written = Keys.write(change, key, list.withLock(upload.settings().lock()),
@@ -175,9 +174,9 @@ public final class Multiparts {
 
     /** Deletes an unfinished upload with its parts. */
     public void abort(String space, UUID id, Caller caller) {
-        directory.run(Action.UPLOAD, FilePath.parse(space, ""), caller, change -> {
+        directory.run(Action.ABORT, FilePath.parse(space, ""), caller, change -> {
             Multipart upload = lock(change, space, id).requireUnfinished();
-            change.addParts(-MultipartRows.delete(change.connection(), upload.space(), id, change.releaseAt()));
+            MultipartRows.delete(change.connection(), upload.space(), id, change.releaseAt());
         });
     }
 

@@ -82,14 +82,11 @@ public final class PartRows {
         if (rows == 0) {
             throw FileRows.pinInUse();
         }
-        change.addParts(part.size());
-        change.rows().add(1);
     }
 
     /** Deletes the part with this number, if there is one. */
     public static void delete(Change change, Multipart upload, int number) throws SQLException {
-        change.addParts(-delete(change.connection(), change.releaseAt(), DELETE_ONE, upload.space(), upload.id(),
-                number));
+        delete(change.connection(), change.releaseAt(), DELETE_ONE, upload.space(), upload.id(), number);
     }
 
     /** Moves parts to a content, which counts their bytes from now on. Deletes the other parts of the upload. */
@@ -98,24 +95,21 @@ public final class PartRows {
         Connection connection = change.connection();
         Sql.run(connection, MOVE, content, Sql.array(connection, "uuid", parts, Multipart.Part::pin),
                 Sql.array(connection, "integer", parts, Multipart.Part::number), upload.space());
-        change.addParts(-parts.stream().mapToLong(Multipart.Part::size).sum());
-        change.addParts(-deleteAll(connection, upload.space(), upload.id(), change.releaseAt()));
+        deleteAll(connection, upload.space(), upload.id(), change.releaseAt());
     }
 
-    /** Deletes the parts of an upload, and schedules the release of their pins. Returns their total size. */
-    static long deleteAll(Connection connection, int space, UUID upload, Instant releaseAt) throws SQLException {
-        return delete(connection, releaseAt, DELETE_ALL, space, upload);
+    /** Deletes the parts of an upload, and schedules the release of their pins. */
+    static void deleteAll(Connection connection, int space, UUID upload, Instant releaseAt) throws SQLException {
+        delete(connection, releaseAt, DELETE_ALL, space, upload);
     }
 
     public static Set<UUID> pins(List<Multipart.Part> parts) {
         return parts.stream().map(Multipart.Part::pin).collect(Collectors.toSet());
     }
 
-    private static long delete(Connection connection, Instant releaseAt, String sql, Object... values)
+    private static void delete(Connection connection, Instant releaseAt, String sql, Object... values)
             throws SQLException {
-        List<Deleted> parts = Sql.rows(connection, sql, Deleted::of, values);
-        PendingReleases.add(connection, parts, releaseAt);
-        return parts.stream().mapToLong(Deleted::size).sum();
+        PendingReleases.add(connection, Sql.rows(connection, sql, Deleted::of, values), releaseAt);
     }
 
     private static Multipart.Part part(ResultSet row) throws SQLException {

@@ -110,7 +110,6 @@ public final class ShareUpdates {
                 rights.has(Right.DELETE), end.orElse(null));
         Origins.record(connection, new Origins.Target(OriginKind.SHARE, old.id(), Optional.of(found.space())),
                 caller.actor());
-        change.rows().add(1);
         Share changed = current(connection, found, old.id());
         change.log(Event.of(Action.SHARE, EntryPath.of(found)).withDetail(Shares.recipientAndRights(changed)));
         return changed;

@@ -265,7 +265,6 @@ public final class Shares {
         Origins.record(connection, new Origins.Target(OriginKind.SHARE, id, Optional.of(found.space())),
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
-        change.rows().add(3, link.map(Share.Link::encryptedSecret).orElse(""));
         change.log(Event.of(Action.SHARE, EntryPath.of(found)).withDetail(recipientAndRights(share)));
         return share;
     }

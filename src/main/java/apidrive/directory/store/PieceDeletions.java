@@ -25,6 +25,10 @@ public final class PieceDeletions {
     public static final Duration UNKNOWN_KEY_RETENTION = Duration.ofDays(30);
     /** After this time, a deletion that has begun but not succeeded is tried again. */
     private static final Duration RETRY = Duration.ofMinutes(1);
+    /** Each write that a store refuses adds a key, so a broken store would otherwise add rows without end. */
+    private static final String TOO_MANY = """
+            SELECT FROM directory.piece_deletion
+             WHERE store = ANY (ARRAY(SELECT store FROM directory.store WHERE space = ?)) OFFSET 1000000 LIMIT 1""";
     private static final String SCHEDULE = """
             INSERT INTO directory.piece_deletion (store, key, due_at) VALUES (?, ?, ?)
                 ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
@@ -141,7 +145,7 @@ public final class PieceDeletions {
 
     /** Whether the space's own stores have so many keys to delete that they may get no further pieces. */
     public boolean areTooMany(int space) {
-        return database.inTransactionByIndex(connection -> PieceLimits.hasTooManyDeletions(connection, space));
+        return database.inTransactionByIndex(connection -> Sql.exists(connection, TOO_MANY, space));
     }
 
     /** Makes the deletions of a store due by this time at the latest. */

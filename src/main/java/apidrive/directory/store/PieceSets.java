@@ -17,7 +17,6 @@ import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -84,11 +83,6 @@ public final class PieceSets {
     private static final String ACTIVATE = """
             UPDATE directory.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
-    private static final String ANY_TO_SHARE = """
-            SELECT FROM unnest(?::uuid[]) AS moved (id), LATERAL (
-                   SELECT FROM directory.piece_set
-                    WHERE content = id AND space = ? AND state = 'active' AND release_at IS NULL LIMIT 1) AS found
-             LIMIT 1""";
     /** The locks keep the chunks from being released, and the pieces from being replaced, before the commit. */
     private static final String SHARE = """
             WITH given AS (SELECT ?::integer AS source, ?::integer AS target),
@@ -100,15 +94,13 @@ public final class PieceSets {
                 INSERT INTO directory.piece_set (space, piece_set, content, pin, root, size, location, data_pieces,
                                                  parity_pieces, is_fixed, is_moved_in, state)
                 SELECT target, copy, content, pin, root, size, location, data_pieces, parity_pieces, false, true, state
-                  FROM given, locked WHERE release_at IS NULL),
-            pieces AS (
-                INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
-                                            verified_at)
-                SELECT target, copy, found.* FROM given, locked, LATERAL (
-                       SELECT stripe, number, size, sha256, store, key, is_damaged, verified_at FROM directory.piece
-                        WHERE space = source AND piece_set = locked.piece_set FOR SHARE) AS found
-                 WHERE release_at IS NULL)
-            SELECT sum(1 + data_pieces + parity_pieces) FROM locked WHERE release_at IS NULL""";
+                  FROM given, locked WHERE release_at IS NULL)
+            INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
+                                        verified_at)
+            SELECT target, copy, found.* FROM given, locked, LATERAL (
+                   SELECT stripe, number, size, sha256, store, key, is_damaged, verified_at FROM directory.piece
+                    WHERE space = source AND piece_set = locked.piece_set FOR SHARE) AS found
+             WHERE release_at IS NULL""";
     private static final String ACTIVE = """
             SELECT %s, size FROM directory.piece_set
              WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL AND space =
@@ -236,16 +228,10 @@ public final class PieceSets {
 
     /**
      * Gives the space {@code to} sets with the pieces that {@code from} has of these contents, unless their chunks
-     * still exist. A piece is deleted in its store when no space has it any more. Returns the rows that this costs.
-     * Throws QUOTA_EXCEEDED if there are such pieces, and {@code to} may get no further ones.
+     * still exist. A piece is deleted in its store when no space has it any more.
      */
-    public static int share(Connection connection, int from, int to, Array contents) throws SQLException {
-        Optional<ProblemException> refusal = !Sql.exists(connection, ANY_TO_SHARE, contents, from)
-                ? Optional.empty() : PieceLimits.refusal(connection, to);
-        if (refusal.isPresent()) {
-            throw refusal.get();
-        }
-        return Sql.first(connection, SHARE, row -> row.getInt(1), from, to, contents).orElseThrow();
+    public static void share(Connection connection, int from, int to, Array contents) throws SQLException {
+        Sql.run(connection, SHARE, from, to, contents);
     }
 
     /** Locks an unfinished set until the transaction ends; returns false if it is no longer unfinished. */

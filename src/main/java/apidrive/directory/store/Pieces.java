@@ -100,9 +100,6 @@ public final class Pieces {
                     PieceDeletions.cancel(connection, place.get());
                 }
             }
-            if (stripe.number() == 0) {
-                PieceLimits.addRows(connection, set.space(), 1 + stripe.pieces().size());
-            }
             return null;
         });
     }

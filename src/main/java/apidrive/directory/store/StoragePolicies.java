@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -121,20 +120,13 @@ public final class StoragePolicies {
 
     /**
      * Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. While
-     * the space {@linkplain #refusal may get no further pieces}, only locked ones move.
+     * its stores have {@linkplain PieceDeletions#areTooMany too many keys to delete}, only locked ones move.
      */
     public List<Candidate> candidates(int space, StoragePolicy policy, UUID after, int limit, Instant now) {
         List<Candidate> page = page(space, after, limit, row -> candidate(row, space, Optional.of(policy), now));
-        return page.stream().anyMatch(candidate -> candidate.target().isPresent()) && refusal(space).isPresent()
+        boolean hasMoves = page.stream().anyMatch(candidate -> candidate.target().isPresent());
+        return hasMoves && new PieceDeletions(database).areTooMany(space)
                 ? page(space, after, limit, row -> candidate(row, space, Optional.empty(), now)) : page;
-    }
-
-    /**
-     * Returns a QUOTA_EXCEEDED if the space has too many old pieces or rows to get further ones. Without this limit,
-     * changing the policy back and forth would fill all stores.
-     */
-    public Optional<ProblemException> refusal(int space) {
-        return database.inTransactionByIndex(connection -> PieceLimits.refusal(connection, space));
     }
 
     private List<Candidate> page(int space, UUID after, int limit, Sql.Reader<Candidate> reader) {

@@ -99,7 +99,7 @@ public final class Favourites {
             if (!isFavourite) {
                 remove(connection, account, List.of(entry));
             } else if (!present.contains(entry)) {
-                DirectoryRoom.read(connection).requireNotExhausted();
+                DirectoryRoom.read(connection).requireNotFull();
                 boolean isFull = present.size() >= MAX_COUNT;
                 if (isFull && remove(connection, account, lost) == 0) {
                     throw QUOTA_EXCEEDED.because("an account has at most " + MAX_COUNT + " favourites");

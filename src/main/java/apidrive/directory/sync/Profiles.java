@@ -12,12 +12,7 @@ import apidrive.directory.right.Caller;
 /** Reads what a sync app shows of its user, with one statement that counts nothing. Thread-safe. */
 public record Profiles(Database database) {
     private static final String FIND = """
-            SELECT display_name, email, quota,
-                   COALESCE(used + directory.used_outside(account),
-                            (SELECT bytes FROM directory.total
-                              WHERE space = space.space AND entry = (
-                                    SELECT entry FROM directory.entry
-                                     WHERE space = space.space AND parent IS NULL AND key = '/')), 0) AS used,
+            SELECT display_name, email, quota, directory.used_bytes(space, account) AS used,
                    ARRAY(SELECT (SELECT name FROM directory.account WHERE account = group_id) AS name
                            FROM directory.membership WHERE member = account ORDER BY name) AS groups
               FROM directory.account JOIN directory.space USING (account)
@@ -27,7 +22,7 @@ public record Profiles(Database database) {
      * A person and their own space.
      *
      * @param quota in bytes; empty if there is no limit
-     * @param used  the bytes that count against the quota; without one, those of the files about a second ago
+     * @param used  the bytes that count against the quota, also without one
      */
     public record Profile(String displayName, Optional<String> email, List<String> groups, Optional<Long> quota,
             long used) {

@@ -46,9 +46,7 @@ final class SyncUploadRows {
             SELECT COALESCE(min(number) FILTER (WHERE part_name = ?), max(number) + 1, 1) FROM directory.part
              WHERE space = ? AND upload = ?""";
     private static final String SET_NAME = "UPDATE directory.part SET part_name = ? WHERE space = ? AND pin = ?";
-    private static final String MOVE_PARTS = """
-            WITH moved AS (UPDATE directory.part SET space = ? WHERE space = ? AND upload = ? RETURNING size)
-            SELECT count(*), COALESCE(sum(size), 0) FROM moved""";
+    private static final String MOVE_PARTS = "UPDATE directory.part SET space = ? WHERE space = ? AND upload = ?";
 
     private SyncUploadRows() {
     }
@@ -80,7 +78,7 @@ final class SyncUploadRows {
     }
 
     static void delete(Change change, int space, UUID id) throws SQLException {
-        change.addParts(-MultipartRows.delete(change.connection(), space, id, change.releaseAt()));
+        MultipartRows.delete(change.connection(), space, id, change.releaseAt());
     }
 
     /** Returns the number of the part with this name, or else a free one. Throws MALFORMED and TOO_LARGE. */
@@ -101,12 +99,8 @@ final class SyncUploadRows {
         Sql.run(connection, SET_NAME, name, upload.space(), part.pin());
     }
 
-    /** Moves the parts to the space of {@code target}, and counts them there. */
-    static void moveParts(Change source, Change target, Multipart upload, int space) throws SQLException {
-        Sql.each(target.connection(), MOVE_PARTS, row -> {
-            target.rows().add(row.getInt(1));
-            target.addParts(row.getLong(2));
-            source.addParts(-row.getLong(2));
-        }, space, upload.space(), upload.id());
+    /** Moves the parts of an upload to another space. */
+    static void moveParts(Connection connection, Multipart upload, int space) throws SQLException {
+        Sql.run(connection, MOVE_PARTS, space, upload.space(), upload.id());
     }
 }

@@ -2,7 +2,6 @@ package apidrive.directory.sync;
 
 import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
-import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
@@ -29,7 +28,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.move.SharedContents;
 import apidrive.directory.right.Caller;
 import apidrive.directory.s3.Multipart;
@@ -110,7 +109,7 @@ public record SyncUploads(Directory directory, Database database) {
 
     /** Deletes a part, if there is one of this name. Throws MALFORMED. */
     public void deletePart(Multipart upload, String name, Caller caller) {
-        directory.run(Action.UPLOAD, top(upload.key().space()), caller, change -> {
+        directory.run(Action.ABORT, top(upload.key().space()), caller, change -> {
             MultipartRows.lock(change, upload.space(), upload.id());
             PartRows.delete(change, upload, SyncUploadRows.number(change.connection(), upload, name));
         });
@@ -118,7 +117,7 @@ public record SyncUploads(Directory directory, Database database) {
 
     /** Deletes an upload with its parts. */
     public void abort(Multipart upload, Caller caller) {
-        directory.run(Action.UPLOAD, top(upload.key().space()), caller, change -> {
+        directory.run(Action.ABORT, top(upload.key().space()), caller, change -> {
             MultipartRows.lock(change, upload.space(), upload.id());
             SyncUploadRows.delete(change, upload.space(), upload.id());
         });
@@ -134,7 +133,7 @@ public record SyncUploads(Directory directory, Database database) {
             int space = requireWritable(connection, file, caller).found().space();
             MultipartRows.lock(source, upload.space(), upload.id());
             SyncUploadRows.insert(target, upload.id(), file, space);
-            SyncUploadRows.moveParts(source, target, upload, space);
+            SyncUploadRows.moveParts(connection, upload, space);
             SyncUploadRows.delete(source, upload.space(), upload.id());
             SharedContents.noteCopies(connection, upload.space(), space);
         });
@@ -157,7 +156,6 @@ public record SyncUploads(Directory directory, Database database) {
             if (!PartRows.pins(stored).equals(PartRows.pins(chosen.parts()))) {
                 throw BUSY.because("the parts have changed while they were joined; try again");
             }
-            change.rows().addRewrittenRows(stored.size());
             WrittenVersion written = Directory.put(change, file, condition, list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
             SyncUploadRows.delete(change, upload.space(), upload.id());
@@ -183,7 +181,7 @@ public record SyncUploads(Directory directory, Database database) {
                 return file;
             }
         }
-        throw Quota.exceeded();
+        throw Ledger.overQuota();
     }
 
     private static PathState requireWritable(Connection connection, FilePath file, Caller caller) throws SQLException {

@@ -39,7 +39,6 @@ public final class BucketNotifications {
      * unknown ARN, BUSY and NO_FREE_SLOT.
      */
     public void set(String space, String bucket, Map<String, List<EventFilter>> filtersByArn, Caller caller) {
-        directory.admitWrite(caller, EventFilter.bytes(filtersByArn.values().stream().flatMap(List::stream)));
         database.run(connection -> {
             List<Webhook> webhooks = find(connection, space, bucket, caller);
             if (!webhooks.stream().map(Webhook::arn).toList().containsAll(filtersByArn.keySet())) {

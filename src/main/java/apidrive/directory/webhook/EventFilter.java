@@ -82,9 +82,4 @@ public record EventFilter(String id, List<Kind> kinds, String prefix, String suf
     private static <T> Stream<T> list(Document document, String name, Class<T> type) {
         return ((List<?>) document.get(name).orElseThrow()).stream().map(type::cast);
     }
-
-    /** Returns the size of their texts. */
-    static long bytes(Stream<EventFilter> filters) {
-        return filters.mapToLong(one -> (one.id + one.prefix + one.suffix).getBytes(UTF_8).length).sum();
-    }
 }

@@ -91,7 +91,6 @@ public final class Webhooks {
         if (draft.url().toString().length() > MAX_URL_LENGTH) {
             throw MALFORMED.because("the URL of a webhook has at most " + MAX_URL_LENGTH + " characters");
         }
-        directory.admitWrite(caller, EventFilter.bytes(draft.filters().stream()));
         Fold.catchUp(database, folder.space());
         return directory.change(Action.CONFIGURE, folder, caller, change -> {
             Connection connection = change.connection();
@@ -121,10 +120,9 @@ public final class Webhooks {
         return database.inSnapshot(connection -> find(connection, space, id, caller));
     }
 
-    /** Sets the values that are present, and ends any wait for the next attempt. Throws BUSY and NO_FREE_SLOT. */
+    /** Sets the values that are present, and ends any wait for the next attempt. */
     public void update(String space, UUID id, Optional<Boolean> isPaused, Optional<List<EventFilter>> filters,
             Caller caller) {
-        filters.ifPresent(all -> directory.admitWrite(caller, EventFilter.bytes(all.stream())));
         database.run(connection -> update(connection, find(connection, space, id, caller), isPaused, filters, caller));
     }
 

@@ -10,7 +10,6 @@ import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.gate.Admission;
-import apidrive.common.owner.Owner;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -19,7 +18,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.VersionDraft;
-import apidrive.directory.history.Quota;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.drive.Services;
@@ -29,14 +28,13 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.PrivateUpload;
 import apidrive.object.Uploader;
 import apidrive.object.owner.AccessCheckJob;
-import apidrive.object.owner.Reservation;
+import apidrive.object.owner.Room;
 import apidrive.object.read.InlineBytes;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
-import com.google.common.base.Suppliers;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
 public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit,
@@ -47,9 +45,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     /** Checks the largest size and the quota. Not the rate limit: a resumable upload has paid for its chunks. */
     public void requireRoom(long room, long length) {
         services.writer().requireAllowed(length, UploadPreconditions.NONE);
-        if (length > room) {
-            throw Quota.exceeded();
-        }
+        new Room(room, Ledger::overQuota).require(length);
     }
 
     public <T> T write(Destination<T> destination, Upload upload) throws IOException {
@@ -70,14 +66,13 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         long room = isChecked ? destination.room().getAsLong() : Long.MAX_VALUE;
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
-        admitPin(destination.space());
+        services.owners().requireCopies(caller.owner(), writeConcern);
         HashingStream body = HashingStream.of(upload.bytes());
-        InputStream bytes = new QuotaStream(body, room);
+        InputStream bytes = new Room(room, Ledger::overQuota).limit(body);
         if (FilePath.isPublic(destination.space())) {
-            try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
-                return services.writer().write(reserved.count(bytes), upload.condition(), upload.label(), writeConcern,
-                        this::admitChunk, committer(destination, upload, Optional::empty));
-            }
+            Room ofOwner = services.owners().room(caller.owner()).require(upload.length());
+            return services.writer().write(ofOwner.limit(bytes), upload.condition(), upload.label(), writeConcern,
+                    this::admitChunk, committer(destination, upload, Optional::empty));
         }
         ObjectHasher hasher = ObjectHasher.ofPrivate(body.hasher());
         if (mayBeInline) {
@@ -91,21 +86,14 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         SpaceSettings settings =
                 isChecked ? services.directory().settings(destination.space()) : checkedSettings(destination);
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
-        try (Reservation reserved = reserveIn(destination.space(), room)) {
-            return services.writer().writeEncrypted(reserved.count(bytes), hasher, encoding,
-                    upload.condition(), upload.label(), writeConcern(settings), this::admitChunk,
-                    committer(destination, upload, () -> Optional.of(new PrivateContent(encoding, hasher.md5()))));
-        }
-    }
-
-    private Reservation reserveIn(String space, long room) {
-        return services.owners().reserveIn(Owner.ofSpace(space), caller.owner(), room,
-                Suppliers.memoize(() -> services.directory().quota(space)));
+        return services.writer().writeEncrypted(bytes, hasher, encoding, upload.condition(), upload.label(),
+                writeConcern(settings), this::admitChunk,
+                committer(destination, upload, () -> Optional.of(new PrivateContent(encoding, hasher.md5()))));
     }
 
     /**
-     * For one chunk, asking the directory twice would cost more than it can save. But a refused upload counts as
-     * deleted bytes of its caller's owner, which a link or a credential with fewer rights must not be able to cause.
+     * For one chunk, asking the directory twice would cost more than it can save. But a link, or a credential with
+     * fewer rights, must not store even one chunk without the right to do so.
      */
     private boolean isCheckedEarly(String space, long length) {
         CredentialLimit rights = caller.limit();
@@ -160,9 +148,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         OpenObject stored = key.isPresent() ? services.reader().openTree(root) : services.reader().open(root);
         long size = stored.object().size();
         admission.beginTransfer(size);
-        long room = destination.room().getAsLong();
-        requireRoom(room, size);
-        admitPin(destination.space());
+        requireRoom(destination.room().getAsLong(), size);
+        services.owners().requireCopies(caller.owner(), writeConcern);
         Optional<PrivateUpload> hashes = key.map(secret -> services.staged().privateUpload(root, secret));
         OpenObject plain = hashes.map(found -> stored.decrypted(key.get(), found.digests())).orElse(stored);
         if (key.isEmpty()) {
@@ -175,23 +162,13 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());
             Optional<PrivateContent> content =
                     hashes.map(all -> new PrivateContent(new ContentEncoding(key.get(), false), all.md5()));
-            try (Reservation reserved = key.isPresent() ? reserveIn(destination.space(), room)
-                    : services.owners().reservePinning(Owner.ofSpace(destination.space()), caller.owner())) {
-                reserved.add(size);
-                return services.pinner()
-                        .pinAndCommit(plain, upload.label(), committer(destination, upload, () -> content));
-            }
+            return services.pinner()
+                    .pinAndCommit(plain, upload.label(), committer(destination, upload, () -> content));
         }
         try (RangeReader all = plain.openRange(0, size)) {
             return write(destination, new Upload(all.stream(), size, upload.label(), upload.metadata(),
                     UploadPreconditions.NONE, upload.stat()));
         }
-    }
-
-    /** Throws QUOTA_EXCEEDED if the caller or the space has deleted too much, or may not have this many copies. */
-    void admitPin(String space) {
-        services.owners().admitPin(caller.owner(), writeConcern);
-        services.owners().admitPin(Owner.ofSpace(space), writeConcern);
     }
 
     /** The copies that the client asked for; otherwise those of the space; otherwise those of the node. */

@@ -56,7 +56,7 @@ public final class PartJoiner {
             Function<VersionDraft, T> commit) throws IOException {
         Multipart upload = chosen.upload();
         services.writer().requireAllowed(chosen.size(), UploadPreconditions.NONE);
-        contents.admitPin(upload.key().space());
+        services.owners().requireCopies(contents.caller().owner(), contents.writeConcern());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
         String tag = Multipart.entityTag(chosen.parts().stream().map(Multipart.Part::md5).toList());
         PrivateContent content = new PrivateContent(encoding, tag);

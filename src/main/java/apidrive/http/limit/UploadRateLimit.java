@@ -3,16 +3,18 @@ package apidrive.http.limit;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.drive.upload.UploadLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
 
+import apidrive.common.owner.Owner;
+import apidrive.drive.upload.UploadLimit;
+
 /**
- * Counts stored chunks against the client's quota, and reports the remainder in the RateLimit headers
- * (draft-ietf-httpapi-ratelimit-headers-10).
+ * Counts the chunks that a client without an account stores against the quota of its address, and reports the
+ * remainder in the RateLimit headers (draft-ietf-httpapi-ratelimit-headers-10).
  */
 public final class UploadRateLimit implements ContainerResponseFilter {
     private static final String ALLOWANCE = "apidrive.allowance";
@@ -28,18 +30,14 @@ public final class UploadRateLimit implements ContainerResponseFilter {
         this.quota = quota;
     }
 
-    /** Returns the limit of the request's client. */
-    public UploadLimit of(HttpServletRequest request) {
-        return new UploadLimit(chunks -> requireRemaining(request, chunks), () -> admit(request));
-    }
-
-    /** Counts one chunk against the client's quota, or throws RATE_LIMITED. */
-    public void admit(HttpServletRequest request) {
-        consume(request, 1).ifPresent(Allowance::require);
+    /** Returns the limit of a request that stores in the name of {@code owner}. Only a stranger has one. */
+    public UploadLimit of(HttpServletRequest request, Owner owner) {
+        return !owner.isStranger() ? UploadLimit.NONE : new UploadLimit(chunks -> requireRemaining(request, chunks),
+                () -> consume(request, 1).ifPresent(Allowance::require));
     }
 
     /** Throws RATE_LIMITED if the client's remaining quota is less than {@code chunks}; consumes none of it. */
-    public void requireRemaining(HttpServletRequest request, long chunks) {
+    private void requireRemaining(HttpServletRequest request, long chunks) {
         consume(request, 0).filter(left -> left.remaining() < chunks).ifPresent(left ->
                 new Allowance(false, left.limit(), left.remaining(), left.period(), left.reset()).require());
     }

@@ -1,5 +1,5 @@
 /**
- * Identifies clients by their address, and limits how fast they upload.
+ * Identifies clients by their address, and limits how fast they upload without an account.
  *
  * <p>{@link ClientAddresses} finds the address behind trusted proxies. {@link UploadQuota} counts the chunks that each
  * address stores per period. It counts in memory and saves to the database every few seconds, so the counts survive a

@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
 import apidrive.api.chunks.ChunkDocuments;
 import apidrive.api.chunks.ClientLeases;
 import apidrive.api.chunks.ReplicaHeader;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.owner.Owner;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
@@ -22,8 +26,6 @@ import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestPath;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};
@@ -58,9 +60,10 @@ public final class StoreRetrieveHandler implements Handler {
             return retrieved(retrieve(body), ContentNegotiation.type(request));
         }
         Chunk chunk = Chunk.of(body.requireData());
-        rateLimit.admit(request);
+        Owner owner = leases.owner(request);
+        rateLimit.of(request, owner).admit().run();
         return ReplicaHeader.storeAnswer(chunks,
-                leases.store(chunk, chunks.writeConcern(body.copies(), body.ack()), request),
+                leases.store(chunk, chunks.writeConcern(body.copies(), body.ack()), owner),
                 ContentNegotiation.type(request));
     }
 

@@ -22,12 +22,12 @@ final class Balances {
     private static final long MAX_ACCOUNTS = 10_000;
     private static final Duration FRESH = Duration.ofSeconds(1);  // saves a query for each chunk of an account
 
-    private record Room(long bytes, long nanos) {
+    private record Known(OwnerUsage.Balance balance, long nanos) {
     }
 
     private final OwnerUsage usage;
     private final BooleanSupplier isDirectoryUp;
-    private final Cache<String, Room> accounts =
+    private final Cache<String, Known> accounts =
             Caffeine.newBuilder().maximumSize(MAX_ACCOUNTS).executor(Runnable::run).build();
     private volatile Map<String, Long> strangers = new ConcurrentHashMap<>();
 
@@ -36,14 +36,11 @@ final class Balances {
         this.isDirectoryUp = isDirectoryUp;
     }
 
-    /** Returns the bytes that an address or {@link Owner#STRANGERS} uses. */
-    long used(String id) {
-        return strangers.getOrDefault(id, 0L);
-    }
-
-    /** Returns what the quota of an account leaves; {@link Long#MAX_VALUE} if it has none, or none is known. */
-    long room(Owner account) {
-        return Optional.ofNullable(accounts.getIfPresent(account.id())).map(Room::bytes).orElse(Long.MAX_VALUE);
+    /** Returns the last known balance. An unknown owner has used nothing, and has no quota. */
+    OwnerUsage.Balance lastKnown(Owner owner) {
+        return Optional.ofNullable(accounts.getIfPresent(owner.id())).map(Known::balance)
+                .orElseGet(() -> new OwnerUsage.Balance(strangers.getOrDefault(owner.id(), 0L), Optional.empty(),
+                        strangers.getOrDefault(Owner.STRANGERS, 0L), false));
     }
 
     void remember(Owner owner, OwnerUsage.Balance balance) {
@@ -51,8 +48,7 @@ final class Balances {
             strangers.put(owner.id(), balance.used());
             strangers.put(Owner.STRANGERS, balance.ofAll());
         } else {
-            long room = balance.quota().map(quota -> quota - balance.used()).orElse(Long.MAX_VALUE);
-            accounts.put(owner.id(), new Room(room, System.nanoTime()));
+            accounts.put(owner.id(), new Known(balance, System.nanoTime()));
         }
     }
 
@@ -63,15 +59,10 @@ final class Balances {
         return balance;
     }
 
-    /**
-     * Asks the directory about an account, unless it has just answered or is away. Never throws. The first question
-     * does not time out behind the client's other requests: the client would then have no limit.
-     */
+    /** Asks the directory about an account, unless it has just answered or is away. Never throws. */
     void readIfStale(Owner account) {
-        Room known = accounts.getIfPresent(account.id());
-        if (known == null) {
-            ifUp(() -> read(account));
-        } else if (System.nanoTime() - known.nanos() > FRESH.toNanos()) {
+        Known known = accounts.getIfPresent(account.id());
+        if (known == null || System.nanoTime() - known.nanos() > FRESH.toNanos()) {
             ifUp(() -> read(account));
         }
     }
@@ -79,7 +70,7 @@ final class Balances {
     /** Gives the directory a count of the chunks, and reads all addresses, unless it is away. Never throws. */
     void exchange(Map<String, LeaseOwnerTable.Count> leases) {
         ifUp(() -> {
-            usage.merge(leases);
+            usage.saveLeases(leases);
             Map<String, Long> read = new ConcurrentHashMap<>();
             usage.ofStrangers().forEach((id, stored) -> read.put(id, stored.used()));
             strangers = read;

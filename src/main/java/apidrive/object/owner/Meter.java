@@ -2,7 +2,6 @@ package apidrive.object.owner;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import apidrive.chunk.postgres.LeaseOwnerTable;
@@ -10,7 +9,7 @@ import apidrive.common.owner.Owner;
 import apidrive.common.wire.Chunk;
 
 /**
- * The bytes that count against owners and are not in the directory: single chunks, and running uploads. Each number of
+ * The bytes of the single chunks of each owner: the last count, and what this node has accepted since. Each number of
  * an address is also added to that of {@link Owner#STRANGERS}. Thread-safe.
  */
 final class Meter {
@@ -30,31 +29,21 @@ final class Meter {
         return leased(id) + running.getOrDefault(id, 0L);
     }
 
-    /** Returns the bytes that are being sent, by id. */
-    synchronized Map<String, Long> running() {
-        return Map.copyOf(running);
-    }
-
     /** Whether {@link #leased} is an estimate, which counts a chunk twice if it was stored twice. */
     synchronized boolean hasUncounted(Owner owner) {
         return uncounted.containsKey(owner.id());
     }
 
-    /** Counts bytes that are being sent, if {@code fits} returns true. No other thread adds any meanwhile. */
-    synchronized boolean tryBegin(Owner owner, long bytes, BooleanSupplier fits) {
-        boolean isAdmitted = fits.getAsBoolean();
-        if (isAdmitted) {
-            add(running, owner, bytes);
-        }
-        return isAdmitted;
+    /** Counts a chunk that is being sent, or throws the refusal of the room. No other thread adds any meanwhile. */
+    synchronized void begin(Owner owner, long bytes, Supplier<Room> room) {
+        room.get().require(bytes);
+        add(running, owner, bytes);
     }
 
-    /** Ends a transfer. Its bytes go on counting if they are a chunk that {@code isLeased}. */
-    synchronized void end(Owner owner, long bytes, boolean isLeased) {
+    /** Ends the write of a chunk. Its bytes go on counting. */
+    synchronized void end(Owner owner, long bytes) {
         add(running, owner, -bytes);
-        if (isLeased) {
-            add(uncounted, owner, bytes);
-        }
+        add(uncounted, owner, bytes);
     }
 
     /** Replaces the estimates by a new count, and returns it. One thread at a time may call this. */

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.sql.Database;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeShape;
@@ -26,7 +27,6 @@ import apidrive.common.wire.MultiHasher;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.PrivateUpload;
-import apidrive.object.owner.Reservation;
 import apidrive.object.read.ReadAhead;
 import apidrive.object.read.RetryingReader;
 import apidrive.object.read.UnfinishedTree;
@@ -48,7 +48,7 @@ public final class UploadAppend {
     private final OptionalLong length;
     private final long maxBytes;
     private final ChunkUploader uploader;
-    private final Reservation reserved;
+    private final Database.Step checkLimits;
     private final Cache<Digest, ObjectHasher> hashes;
     private final LeafSource leafSource;
     private final InstantSource clock;
@@ -60,14 +60,14 @@ public final class UploadAppend {
 
     /** {@code expiry} maps the time of an upload's last write to its expiry time. A private upload has a key. */
     UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
-            ChunkUploader uploader, Reservation reserved, Cache<Digest, ObjectHasher> hashes, LeafSource leafSource,
-            InstantSource clock, UnaryOperator<Instant> expiry, Optional<ContentKey> key) {
+            ChunkUploader uploader, Database.Step checkLimits, Cache<Digest, ObjectHasher> hashes,
+            LeafSource leafSource, InstantSource clock, UnaryOperator<Instant> expiry, Optional<ContentKey> key) {
         this.table = table;
         this.claim = claim;
         this.length = length;
         this.maxBytes = maxBytes;
         this.uploader = uploader;
-        this.reserved = reserved;
+        this.checkLimits = checkLimits;
         this.hashes = hashes;
         this.leafSource = leafSource;
         this.clock = clock;
@@ -85,7 +85,6 @@ public final class UploadAppend {
             if (uploader.sent() > savedChunks) {
                 long bytes = (uploader.sent() - savedChunks) * Chunk.MAX_BYTES;
                 table.addDiscarded(claim, bytes);
-                reserved.settle();
             }
         }
     }
@@ -144,9 +143,8 @@ public final class UploadAppend {
     private Upload save(ObjectChunker chunker, ObjectHasher hash) {
         ObjectChunker.State state = chunker.state();
         Upload upload = upload(chunker.bytes());
-        table.save(claim, upload, state, chunker.bytes() - savedBytes);
+        table.save(claim, upload, state, checkLimits);
         savedChunks = uploader.sent();
-        reserved.settle();
         hashes.put(claim.id(), hash.copy());
         savedAt = clock.instant();
         savedBytes = chunker.bytes();
@@ -170,9 +168,9 @@ public final class UploadAppend {
                 new PrivateUpload(hash.digests(), hash.md5())
                         .save(connection, claim.id(), claim.row().pin().orElseThrow(), key.get());
             }
+            checkLimits.on(connection);
         });
         savedChunks = uploader.sent();
-        reserved.settle();
         hashes.invalidate(claim.id());
         return upload;
     }

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
+import jakarta.ws.rs.DELETE;
+
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.replication.write.WriteConcern;
-import apidrive.common.batch.RowWriter;
-import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -32,7 +32,6 @@ import apidrive.common.wire.Digest;
 import apidrive.object.ObjectPins;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectChunker;
-import jakarta.ws.rs.DELETE;
 
 /**
  * The table of uploads. A request claims an upload by writing a random id to its row; a row lock would tie up a
@@ -66,11 +65,6 @@ final class UploadTable {
             "UPDATE directory.upload SET discarded = discarded + ? WHERE id = ? AND root IS NULL";
     private static final String DISCARDED = "SELECT discarded FROM directory.upload WHERE id = ? AND discarded > 0";
     private static final String ADD_TO_OBJECT = "UPDATE directory.object_pin SET size = size + ? WHERE pin = ?";
-    private static final String ADD_TO_DELETED = "UPDATE directory.pending_release SET size = size + ? WHERE pin = ?";
-    private static final String ADD_TO_RELEASED = """
-            INSERT INTO directory.release_count AS old VALUES (?, current_date, 1, ?, now())
-                ON CONFLICT (payer, day) DO UPDATE
-               SET at = now(), bytes = directory.unvacuumed(old.bytes, now() - old.at) + excluded.bytes""";
     private static final String RELEASE =
             "UPDATE directory.upload SET writer = NULL WHERE id = ? AND writer = ?";
     private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin, owner, received + discarded";
@@ -95,28 +89,21 @@ final class UploadTable {
     }
 
     private final Database database;
-    private final WriteBudget writeBudget = new WriteBudget();
 
     UploadTable(Database database) {
         this.database = database;
     }
 
     /**
-     * Adds an upload, unless {@code check} then throws. {@code id} is the SHA-256 of its secret. Throws BUSY, and
-     * NO_FREE_SLOT if the directory's disk is full.
+     * Adds an upload, unless {@code check} then throws. {@code id} is the SHA-256 of its secret. Throws NO_FREE_SLOT
+     * if the directory's disk is full.
      */
     void create(Digest id, Row row, Database.Step check) {
-        writeBudget.await(RowWriter.of(row.owner()));
-        try {
-            database.run(connection -> {
-                requireRoom(connection);
-                insert(connection, id, row);
-                check.on(connection);
-            });
-        } catch (ProblemException e) {
-            writeBudget.addRefusal(RowWriter.of(row.owner()), row.upload().metadata().length());
-            throw e;
-        }
+        database.run(connection -> {
+            requireRoom(connection);
+            insert(connection, id, row);
+            check.on(connection);
+        });
     }
 
     /** The last bytes of an upload are in its row, so the limits on chunks do not cover them. */
@@ -165,19 +152,13 @@ final class UploadTable {
         require(database.rows(IS_CLAIMED, row -> true, claim.id().bytes(), claim.writer()).size());
     }
 
-    /**
-     * Saves the bytes received so far, of which {@code newBytes} arrived since the last call. This writes the whole
-     * state again, so a client that sends very small parts must wait. Throws like {@link #create} and
-     * {@link #requireCurrent}.
-     */
-    void save(Claim claim, Upload upload, ObjectChunker.State state, long newBytes) {
-        RowWriter writer = RowWriter.of(claim.row().owner());
-        writeBudget.await(writer);
-        writeBudget.add(writer, state.tree().length + state.tail().length - newBytes);
+    /** Saves the bytes so far, unless {@code check} then throws. Throws like {@link #create}, and UPLOAD_LOCKED. */
+    void save(Claim claim, Upload upload, ObjectChunker.State state, Database.Step check) {
         database.run(connection -> {
             requireRoom(connection);
             require(Sql.run(connection, SAVE, nullable(upload.length()), upload.received(), state.tree(), state.tail(),
                     upload.expiresAt(), claim.id().bytes(), claim.writer()));
+            check.on(connection);
         });
     }
 
@@ -199,18 +180,11 @@ final class UploadTable {
         });
     }
 
-    /**
-     * Counts bytes that a failed request has stored. Meanwhile, other requests may have passed the pin on: from the
-     * upload to its object, to the deleted data, and to its release. The updates follow that order, so none misses it.
-     */
+    /** Counts bytes that a failed request has stored. Another request may have completed the object meanwhile. */
     void addDiscarded(Claim claim, long bytes) {
-        UUID pin = claim.row().pin().orElseThrow();
         database.run(connection -> {
-            int rows = Sql.run(connection, ADD_DISCARDED, bytes, claim.id().bytes())
-                    + Sql.run(connection, ADD_TO_OBJECT, bytes, pin) + Sql.run(connection, ADD_TO_DELETED, bytes, pin);
-            if (rows == 0) {
-                Sql.run(connection, ADD_TO_RELEASED, claim.row().owner().id(), bytes);
-            }
+            Sql.run(connection, ADD_DISCARDED, bytes, claim.id().bytes());
+            Sql.run(connection, ADD_TO_OBJECT, bytes, claim.row().pin().orElseThrow());
         });
     }
 

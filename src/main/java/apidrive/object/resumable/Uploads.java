@@ -39,7 +39,6 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.Uploader;
 import apidrive.object.owner.AccessCheckJob;
 import apidrive.object.owner.OwnerLimits;
-import apidrive.object.owner.Reservation;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -110,7 +109,7 @@ public final class Uploads {
             throw MALFORMED.because("the metadata has more than " + MAX_METADATA + " characters");
         }
         UploadMetadata.lifetime(metadata);  // refuses a wrong value now, not after the last byte
-        limits.admitPin(owner, writeConcern);
+        limits.requireCopies(owner, writeConcern);
         byte[] random = new byte[ID_BYTES];
         RANDOM.nextBytes(random);
         String secret = HexFormat.of().formatHex(random);
@@ -120,7 +119,7 @@ public final class Uploads {
         table.create(key(secret), new UploadTable.Row(upload, stored, writeConcern, ObjectChunker.State.EMPTY, now,
                 Optional.of(PinId.create(directory.get())), uploader, owner), connection -> {
                     requireAccess.on(connection);
-                    limits.check(connection, owner, false, length.orElse(0));
+                    limits.check(connection, owner, length.orElse(0));
                 });
         return secret;
     }
@@ -159,7 +158,7 @@ public final class Uploads {
         Writer writer = new Writer(request, new ProgressSaver());
         try {
             cancel(writers.put(id, writer));
-            limits.admitPin(claim.row().owner(), claim.row().writeConcern());
+            limits.requireCopies(claim.row().owner(), claim.row().writeConcern());
             Upload before = claim.row().upload();
             OptionalLong total = resolveLength(before.length(), length);
             requireRoom(offset, total, declared);
@@ -169,10 +168,11 @@ public final class Uploads {
             ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
                     claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
             AccessCheckJob.Watch watch = accessChecks.watch(request, () -> table.requireCurrent(claim));
-            try (watch; Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
-                return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
-                        clock, this::expiry, contentKey(secret, before))
-                        .run(reserved.count(in), checksum, writer.saver());
+            Owner owner = claim.row().owner();
+            try (watch) {
+                return new UploadAppend(table, claim, total, maxBytes, uploader,
+                        connection -> limits.check(connection, owner, 0), hashes, leafSource, clock, this::expiry,
+                        contentKey(secret, before)).run(limits.room(owner).limit(in), checksum, writer.saver());
             }
         } catch (ProblemException failure) {
             if (!GONE.contains(failure.problem())) {

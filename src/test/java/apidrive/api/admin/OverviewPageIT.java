@@ -67,27 +67,27 @@ class OverviewPageIT {
     }
 
     @Test
-    void warns_of_a_space_with_too_many_rows() {
+    void warns_of_a_space_with_too_many_files_and_raises_the_limit() {
         admin.json("POST", "accounts", "Name", "busy", "IsGroup", true);
-        admin.json("PUT", "spaces/busy", "Quota", 1_000_000);
-        node.directory().execute("""
-                INSERT INTO directory.change (space, at, actor, client, action, path)
-                SELECT space, now(), name, '127.0.0.1', 'write', repeat('x', 1244)
-                  FROM directory.space, generate_series(1, 10000) WHERE name = 'busy';
-                INSERT INTO directory.row_usage (space, added)
-                SELECT space, 15000000 FROM directory.space WHERE name = 'busy'""");
+        String addFiles = """
+                INSERT INTO directory.ledger_difference (payer, files)
+                SELECT 'space ' || space, ? FROM directory.space WHERE name = 'busy'""";
+        node.directory().update(addFiles, 93_000_000);
 
         browser.show("overview");
         browser.awaitText("The space “busy” has little room for more files");
-        browser.screenshot("admin-rows");
-        browser.click("Change the limit");
-        browser.await("the dialog", () -> browser.find("[name=quota]").isDisplayed());
-        assertThat(browser.find("dialog[open]").getText()).contains("93% of the room for names");
+        browser.screenshot("admin-file-limit");
+        browser.click("Raise the limit");
+        browser.await("the rules", () -> browser.find("[name=maxFiles]").isDisplayed());
         assertThat(browser.violations()).isEmpty();
-        browser.screenshot("admin-rows-dialog");
-        browser.find("[name=quota]").clear();
+        browser.screenshot("admin-file-limit-rules");
+        browser.find("[name=maxFiles]").sendKeys("0");
         browser.click("Save");
-        browser.await("that the space has room", () -> !browser.text().contains("The space “busy”"));
+        browser.awaitText("The rules are saved.");
+
+        assertThat(node.directory().number("SELECT max_files FROM directory.policy")).isEqualTo(1_000_000_000);
+        node.directory().update(addFiles, -93_000_000);
+        admin.json("PUT", "policy", "MaxFiles", 100_000_000);
         admin.json("DELETE", "accounts/busy");
     }
 

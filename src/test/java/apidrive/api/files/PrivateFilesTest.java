@@ -254,7 +254,7 @@ class PrivateFilesTest {
     }
 
     private static long counted(String space) {
-        return node.database().number("SELECT used FROM directory.space WHERE name = '" + space + "'");
+        return node.database().usedBytes(space);
     }
 
     private static boolean isStoredPlain(byte[] data) {

@@ -65,7 +65,8 @@ class RewindRoutesTest {
         encrypted.forEach(path -> victim.post(space + path + "?move=" + path + ".locked").is(200));
         victim.delete(space + "folder2/?recursive").is(204);
         victim.put(space + "PAY.txt", "pay").is(201);
-        await().until(() -> node.directory().number("SELECT stored - used FROM directory.space WHERE name = 'victim'")
+        await().until(() -> node.directory().number("SELECT stored_bytes - current_bytes FROM directory.space, "
+                + "directory.balance('space ' || space) WHERE name = 'victim'")
                 <= 100_000);  // the history is back within its budget
 
         assertThat(victim.post(space + "?rewind=" + before).one("Skipped")).isEqualTo("0");

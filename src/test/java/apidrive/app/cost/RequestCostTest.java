@@ -25,19 +25,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestCostTest {
     private static final String LIMITS = """
             # request           |  KiB | statements | round trips | commits | hash passes
-            S3 PUT              |    4 |          6 |           7 |       1 |           4
-            S3 PUT              |   16 |         11 |          11 |       2 |           4
-            S3 PUT              |   64 |          7 |           8 |       1 |           4
-            S3 PUT              | 3072 |         13 |          14 |       1 |           4
-            S3 overwrite        |    4 |          9 |          10 |       1 |           4
+            S3 PUT              |    4 |          7 |           8 |       1 |           4
+            S3 PUT              |   16 |         12 |          12 |       2 |           4
+            S3 PUT              |   64 |          8 |           9 |       1 |           4
+            S3 PUT              | 3072 |         14 |          15 |       1 |           4
+            S3 overwrite        |    4 |         10 |          11 |       1 |           4
             S3 upload part      | 1024 |         18 |          19 |       1 |           4
             S3 complete upload  | 1024 |         28 |          29 |       1 |           0
-            S3 DELETE           |    4 |          9 |          10 |       1 |           0
-            WebDAV PUT          |    4 |         10 |          11 |       1 |           3
-            WebDAV DELETE       |    4 |          9 |          10 |       1 |           0
-            native PUT          |    4 |          7 |           8 |       1 |           3
-            native PUT, quota   |    4 |          8 |           9 |       1 |           3
-            native DELETE       |    4 |          8 |           9 |       1 |           0
+            S3 DELETE           |    4 |         10 |          11 |       1 |           0
+            WebDAV PUT          |    4 |         11 |          12 |       1 |           3
+            WebDAV DELETE       |    4 |         10 |          11 |       1 |           0
+            native PUT          |    4 |          8 |           9 |       1 |           3
+            native PUT, quota   |    4 |          9 |          10 |       1 |           3
+            native DELETE       |    4 |          9 |          10 |       1 |           0
 
             S3 GET              |    4 |          1 |           1 |       0 |           1
             S3 GET              |   16 |          4 |           4 |       0 |           1

@@ -93,6 +93,7 @@ class RecordedReleasesTest {
             SampleDrive drive = new SampleDrive(node, release, isFromBackup);
             assertAll(Sample.ALL.stream().filter(sample -> release.facts().containsKey(sample.name()))
                     .map(sample -> () -> sample.check(drive)));
+            database.assertExactLedger();
         }
     }
 

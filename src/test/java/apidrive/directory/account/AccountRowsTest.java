@@ -4,18 +4,13 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import apidrive.common.batch.FixedClient;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.directory.EncryptedSpaces;
@@ -196,22 +191,6 @@ class AccountRowsTest {
                 grants.create(person, application, "read", new Grants.Binding("", ""), asAda));
 
         assertThat(database.number("SELECT count(*) FROM directory.credential")).isEqualTo(200);
-    }
-
-    @Thorough
-    @Test
-    void many_rewrites_of_a_large_application_must_wait_also_if_they_fail() {
-        Applications applications = new Applications(Database.of(() -> {
-            throw new SQLException("no connection");
-        }));
-        Application large = new Application(UUID.randomUUID(), "ada", "app", Optional.empty(),
-                Collections.nCopies(10, "https://example.org/" + "x".repeat(980)));
-        long start = System.nanoTime();
-
-        new FixedClient(CLIENT, "").serve(() -> IntStream.range(0, 11_900)  // 3 MB more than the budget
-                .mapToObj(number -> catchThrowable(() -> applications.update(large, asAda))).toList());
-
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
     }
 
     @Test

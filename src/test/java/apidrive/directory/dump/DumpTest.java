@@ -69,7 +69,7 @@ class DumpTest {
     }
 
     @Test
-    void loading_counts_again_what_each_owner_has_stored() {
+    void a_restore_counts_the_ledger_anew() {
         String object = """
                 INSERT INTO directory.object_pin (pin, root, size, uploader, owner, stored_at)
                 VALUES (gen_random_uuid(), gen_random_uuid(), 7, '', 'operator', now())""";
@@ -77,9 +77,11 @@ class DumpTest {
         write(database);
         database.execute(object);
 
-        new Database(database.owner()).run(dump::load);
+        restore(new DumpRestore(dump), database);
 
-        assertThat(database.number("SELECT sum(bytes) FROM directory.owner_usage")).isEqualTo(7);
+        assertThat(database.number("SELECT sum(current_bytes) FROM directory.ledger WHERE payer NOT LIKE 'space %'"))
+                .isEqualTo(7);
+        database.assertExactLedger();
     }
 
     @Test

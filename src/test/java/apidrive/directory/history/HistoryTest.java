@@ -71,7 +71,6 @@ class HistoryTest {
     private static final Audit.Actor ADMIN = new Audit.Actor("test", null);
     private static final long QUOTA = 1_000;
     private static final long GB = 1_000_000_000;
-    private static final String COUNTERS = "SELECT used * 1000000 + stored FROM directory.space WHERE name = 'ada'";
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
@@ -303,7 +302,7 @@ class HistoryTest {
     }
 
     @Test
-    void the_counters_equal_their_sums_after_any_operation() {
+    void the_ledger_equals_a_recount_after_any_operation() {
         Random random = new Random(1);
         for (int step = 0; step < Rounds.of(200, 400); step++) {
             try {
@@ -311,12 +310,8 @@ class HistoryTest {
             } catch (ProblemException e) {
                 assertThat(e.problem().status()).isIn(400, 404, 409, 507);
             }
-            long counters = database.number(COUNTERS);
-            spaces.setQuota("ada", Optional.of(QUOTA), ADMIN);
-            database.execute("UPDATE directory.space SET peak = NULL");
-            assertThat(counters).as("step " + step).isEqualTo(database.number(COUNTERS));
+            database.assertExactLedger();
         }
-        assertThat(spaces.usage("ada").used()).isEqualTo(database.number(COUNTERS) / 1_000_000);
     }
 
     @Test
@@ -334,7 +329,8 @@ class HistoryTest {
         });
 
         assertThatThrownBy(deletion::join).cause().matches(FILE_NOT_FOUND::matches);
-        assertThat(database.number(COUNTERS)).isEqualTo(100_000_300);
+        assertThat(database.usedBytes("ada")).isEqualTo(100);
+        database.assertExactLedger();
     }
 
     private void changeAtRandom(Random random) {

@@ -8,7 +8,6 @@ import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -16,11 +15,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.common.batch.FixedClient;
 import apidrive.common.sql.Sql;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
@@ -39,7 +35,7 @@ class CrossSpaceMoveTest extends RowsOnly {
 
     @AfterEach
     void checkRows() {
-        assertExactCounters();
+        database.assertExactLedger();
         assertThat(database.number("SELECT count(*) FROM directory.moved_entry")).isZero();
     }
 
@@ -68,37 +64,6 @@ class CrossSpaceMoveTest extends RowsOnly {
 
         assertThat(sizes(ada, "ada/f/a")).containsExactly(500L);
         assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
-    }
-
-    @Test
-    void a_move_that_is_rolled_back_counts_against_the_write_budget() {
-        put(ada, "ada/a", 1);
-        Supplier<Throwable> refusedMove = () -> catchThrowable(() ->
-                directory.transfer(path("ada/a"), path("bob/a"), ADMINISTRATOR, (source, target) -> {
-                    target.rows().addRewritten(1L << 30);
-                    throw QUOTA_EXCEEDED.because("the target is full");
-                }));
-        FixedClient client = new FixedClient("127.0.0.1", "");
-
-        assertThat(client.serve(refusedMove)).matches(QUOTA_EXCEEDED::matches);
-        assertThat(client.serve(refusedMove)).hasMessageContaining("many large changes");
-    }
-
-    @Test
-    void a_returning_folder_needs_room_for_the_paths_of_all_that_it_leaves_in_the_trash() {
-        String deep = "f/" + ("x".repeat(1_000) + "/").repeat(4);
-        List<String> leaves = IntStream.range(0, 100).mapToObj(number -> deep + number + "/").toList();
-        leaves.forEach(leaf -> directory.createFolder(path("ada/" + leaf), ada));
-        move(ADMINISTRATOR, "ada/f/", "bob/f/");
-        leaves.forEach(leaf -> trash.add(path("bob/" + leaf), bob, NONE));
-        String leaveRoom = """
-                UPDATE directory.row_usage SET added = 0, counted = row_limit - ?
-                  FROM directory.space WHERE space.space = row_usage.space AND name = 'ada'""";
-
-        database.update(leaveRoom, 400_000);
-        assertThatThrownBy(() -> move(ADMINISTRATOR, "bob/f/", "ada/f/")).matches(QUOTA_EXCEEDED::matches);
-        database.update(leaveRoom, 800_000);
-        move(ADMINISTRATOR, "bob/f/", "ada/f/");
     }
 
     @Test

@@ -48,7 +48,7 @@ class RenamesTest extends RowsOnly {
 
         assertThat(sizes(bob, "ada/a")).containsExactly(3L, 2L, 1L);
         assertThat(items(ada)).noneMatch(item -> item.path().equals(path("ada/a")));
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test

@@ -23,10 +23,12 @@ import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
+import apidrive.directory.dump.DumpRestore;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.ObjectKey;
 import apidrive.directory.secret.MasterKey;
+import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,7 +149,7 @@ class SharedPinsTest extends RowsOnly {
         empty("ada");
         empty("bob");
 
-        owner.run(dump::load);
+        owner.run(connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER));
         owner.run(connection -> Adoption.adopt(connection, 2, Duration.ZERO, "test"));
 
         assertThat(database.texts("SELECT pin FROM directory.revived_pin")).hasSize(PINS);
@@ -159,7 +161,7 @@ class SharedPinsTest extends RowsOnly {
         List<String> pins = database.texts(USED);
         assertThat(pins).hasSize(PINS);
         assertThat(released()).isEmpty();
-        assertExactCounters();
+        database.assertExactLedger();
 
         empty(space);
 

@@ -41,18 +41,6 @@ class TrashTest extends RowsOnly {
     }
 
     @Test
-    void a_merge_counts_the_names_of_the_places_that_its_entries_leave() {
-        IntStream.range(0, 200).forEach(n -> directory.createFolder(path("ada/f/" + n + "x".repeat(999) + "/"), ada));
-        trash.add(path("ada/f/"), ada, NONE);
-        directory.createFolder(path("ada/f/"), ada);
-        database.execute("UPDATE directory.row_usage SET added = 0");
-
-        trash.restore("ada", items(ada).get(0).number(), ada);
-
-        assertThat(database.number("SELECT sum(added) FROM directory.row_usage")).isGreaterThan(400_000);
-    }
-
-    @Test
     void the_parts_of_many_large_files_are_not_all_in_memory_at_once() {
         IntStream.range(0, 5)
                 .forEach(n -> directory.put(path("ada/f/" + n), ada, NONE, draft(1, Optional.of("a-50"))));
@@ -71,7 +59,7 @@ class TrashTest extends RowsOnly {
         empty("ada");
 
         assertThat(database.number("SELECT count(*) FROM directory.pending_release")).isEqualTo(5 * 51 + 1);
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test

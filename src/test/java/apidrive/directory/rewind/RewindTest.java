@@ -3,7 +3,6 @@ package apidrive.directory.rewind;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.common.problem.Problem.REWIND_RUNNING;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,8 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import apidrive.common.wire.NodeId;
 import apidrive.directory.Directory;
@@ -118,91 +115,13 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
-    void deleting_uploading_and_rewinding_cannot_multiply_the_quota() {
-        List<Instant> moments = Stream.of("a", "b", "c", "d").map(folder -> {
-            put(ada, "ada/" + folder + "/file", 900 + folder.charAt(0) - 'a');
-            Instant moment = directory.now();
-            trash.add(path("ada/" + folder + "/"), ada, NONE);
-            return moment;
-        }).toList();
-
-        assertThatThrownBy(() -> rewind("ada/a/", moments.get(0))).matches(QUOTA_EXCEEDED::matches);
-    }
-
-    @Test
-    void overwriting_rewound_copies_cannot_multiply_the_quota() {
-        put(ada, "ada/seed", 500);
-        List<Instant> moments = IntStream.range(0, 10).mapToObj(n -> {
-            directory.copy(path("ada/seed"), Optional.empty(), path("ada/" + n + "/file"), ada, NONE, false);
-            Instant moment = directory.now();
-            trash.add(path("ada/" + n + "/file"), ada, NONE);
-            return moment;
-        }).toList();
-        IntStream.range(0, 10).forEach(n -> rewind("ada/" + n + "/", moments.get(n)));
-
-        assertThatThrownBy(() -> IntStream.range(0, 10).forEach(n -> put(ada, "ada/" + n + "/file", 499 - n)))
-                .matches(QUOTA_EXCEEDED::matches);
-        assertThat(database.number("SELECT sum(size) FROM directory.content")).isBetween(2_500L, 3_000L);
-    }
-
-    @Test
-    void its_row_of_the_log_counts_even_if_no_step_runs() {
-        Instant moment = directory.now();
-        put(ada, "ada/file", 10);
-        String rows = "SELECT sum(added) FROM directory.row_usage";
-        long before = database.number(rows);
-
-        startAndDie(moment);
-
-        assertThat(database.number(rows)).isGreaterThan(before);
-    }
-
-    @Test
-    void moves_from_another_space_cannot_multiply_the_quota_while_the_history_is_not_cut() {
-        assertThatThrownBy(() -> IntStream.range(0, 10).forEach(number -> {
-            put(bob, "bob/file", 900 + number);
-            move(ADMINISTRATOR, "bob/file", "ada/file");
-        })).matches(QUOTA_EXCEEDED::matches);
-
-        assertThat(tree()).isEqualTo(Map.of("file", 902L));
-    }
-
-    @Test
-    void rewinding_back_and_forth_ends_at_twice_the_limit_on_rows() {
-        put(ada, "ada/f/a", 10);
-        Instant before = directory.now();
-        move(ada, "ada/f/a", "ada/f/b");
-        Instant after = directory.now();
-        database.execute("""
-                UPDATE directory.row_usage SET counted = 0, added = 2 * row_limit - 5000 FROM directory.space
-                 WHERE space.space = row_usage.space""");
-
-        assertThatThrownBy(() -> IntStream.range(0, 500).forEach(n -> rewind("ada/f/", n % 2 == 0 ? before : after)))
-                .matches(QUOTA_EXCEEDED::matches);
-    }
-
-    @Test
-    void refuses_to_compare_paths_that_exceed_the_limit_on_rows() {
-        directory.createFolder(path("ada/top/0/"), ada);
-        for (int copy = 1; copy <= 11; copy++) {
-            directory.copy(path("ada/top/"), Optional.empty(), path("ada/copy/"), ada, NONE, false);
-            move(ada, "ada/copy/", "ada/top/" + copy + "/");
-        }
-        Instant moment = directory.now();
-        move(ada, "ada/top/", "ada/" + ("x".repeat(1_000) + "/").repeat(4));
-
-        assertThatThrownBy(() -> preview("ada/", moment)).hasMessageContaining("too many or too long");
-        assertThatThrownBy(() -> rewind("ada/", moment)).hasMessageContaining("too many or too long");
-    }
-
-    @Test
-    void compares_only_a_small_folder_while_the_disk_is_full() {
+    void compares_only_a_small_folder_while_the_disk_is_nearly_full() {
         for (int branch = 0; branch < 4; branch++) {
             directory.createFolder(path("ada/top/" + branch + "/" + ("x".repeat(40) + "/").repeat(90)), ada);
         }
         Instant moment = directory.now();
         Rewinds onFullDisk = new Rewinds(new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> { },
-                (change, action) -> { }, () -> 0), runner);
+                (connection, owner) -> { }, () -> 1), runner);
 
         assertThatThrownBy(() -> onFullDisk.start(path("ada/"), moment, ada)).hasMessageContaining("free disk space");
         assertThat(onFullDisk.start(path("ada/top/0/"), moment, ada).skipped()).isZero();
@@ -210,12 +129,11 @@ class RewindTest extends RewindFixture {
     }
 
     @Test
-    void a_rewind_uses_the_allowance_of_a_full_disk() {
+    void no_rewind_begins_on_a_full_disk() {
         Instant moment = directory.now();
         put(ada, "ada/new", 1);
         Directory full =
                 new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> { }, (a, b) -> { }, () -> 0);
-        full.admitWrite(ada, 2 << 20);
 
         assertThatThrownBy(() -> new Rewinds(full, runner).start(path("ada/"), moment, ada))
                 .hasMessageContaining("disk of the server is full");
@@ -234,17 +152,6 @@ class RewindTest extends RewindFixture {
 
         assertThat(rewind("ada/d/", moment).skipped()).isEqualTo(2);
         assertThat(tree()).containsKey(file);
-    }
-
-    @Test
-    void skips_its_further_steps_at_four_times_the_limit_on_rows() {
-        put(ada, "ada/file", 10);
-        Instant moment = directory.now();
-        put(ada, "ada/file", 11);
-        Directory filling = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () ->
-                database.execute("UPDATE directory.row_usage SET added = 64000000"));
-
-        assertThat(new Rewinds(filling, runner).start(path("ada/"), moment, ada).skipped()).isEqualTo(1);
     }
 
     @Test

@@ -60,7 +60,7 @@ class KeyDeletionsTest extends RowsOnly {
         });
 
         assertThat(database.texts(FOLDERS)).isEmpty();
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test
@@ -87,7 +87,7 @@ class KeyDeletionsTest extends RowsOnly {
 
         assertThat(database.texts(FOLDERS)).isEmpty();
         assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test
@@ -105,7 +105,7 @@ class KeyDeletionsTest extends RowsOnly {
 
         assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(CLIENTS * (ROUNDS / 3));
         assertThat(keys.find(key("folder/key"), Optional.empty(), ada).orElseThrow().isDeleteMarker()).isFalse();
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test

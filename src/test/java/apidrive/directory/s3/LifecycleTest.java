@@ -365,8 +365,7 @@ class LifecycleTest {
 
     /** Returns the counter of the quota, after comparing it with the sum of all rows. */
     private long used() {
-        long used = database.number("SELECT used FROM directory.space WHERE name = 'ada'");
-        assertThat(new Spaces(runner).usage("ada").used()).isEqualTo(used);
-        return used;
+        database.assertExactLedger();
+        return database.usedBytes("ada");
     }
 }

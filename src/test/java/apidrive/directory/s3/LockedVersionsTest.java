@@ -63,7 +63,7 @@ class LockedVersionsTest extends RowsOnly {
         assertLocked(() -> new Accounts(runner).delete("ada", ADMIN));
 
         assertThat(size("a/file", id)).isEqualTo(10);
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test
@@ -99,7 +99,7 @@ class LockedVersionsTest extends RowsOnly {
         trash.restore("ada", item, ada);
 
         assertThat(sizes(ada, "ada/vault/a/file")).containsExactly(10L);
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test
@@ -205,7 +205,7 @@ class LockedVersionsTest extends RowsOnly {
                 .map(entry -> entry.name() + " " + entry.version().orElseThrow().object().size()))
                 .containsExactlyInAnyOrder("hidden 10", "other 10", "replaced 11", "new/file 11", "edited 10");
         assertThat(rewind.skipped()).isEqualTo(4);
-        assertExactCounters();
+        database.assertExactLedger();
     }
 
     @Test

@@ -318,9 +318,8 @@ class MultipartsTest {
 
     /** Returns the counter of the quota, after comparing it with the sum of all rows. */
     private long used() {
-        long used = database.number("SELECT used + parts FROM directory.space WHERE name = 'ada'");
-        assertThat(spaces.usage("ada").used() + spaces.usage("ada").uploads()).isEqualTo(used);
-        return used;
+        database.assertExactLedger();
+        return spaces.usage("ada").used() + spaces.usage("ada").uploads();
     }
 
     private List<UUID> released() {

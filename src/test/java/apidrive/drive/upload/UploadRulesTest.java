@@ -1,7 +1,6 @@
 package apidrive.drive.upload;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.Random;
@@ -13,22 +12,26 @@ import apidrive.common.wire.Chunk;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The rules of {@link apidrive.drive.Drive} hold in every protocol. */
 class UploadRulesTest {
     @Test
-    void an_upload_above_the_rate_limit_is_refused_before_any_chunk_is_counted() {
-        byte[] tooLarge = new byte[4 * Chunk.MAX_BYTES];
+    void the_rate_limit_of_an_address_holds_only_clients_without_an_account() {
+        byte[] large = new byte[5 * Chunk.MAX_BYTES];
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "3")); TestS3 s3 = TestS3.on(node, "ada")) {
+            TestClient stranger = s3.person().signedOut();
             String bucket = s3.newBucket();
 
-            assertThat(s3.person().put("/api/drive/files/ada/a", tooLarge).problem()).isEqualTo("rate-limited");
-            assertThat(s3.person().put("/dav/ada/b", tooLarge).problem()).isEqualTo("rate-limited");
-            assertThatThrownBy(() -> s3.client().putObject(put -> put.bucket(bucket).key("c"),
-                    RequestBody.fromBytes(tooLarge))).isInstanceOf(S3Exception.class);
+            s3.person().put("/api/drive/files/ada/a", large).is(201);
+            s3.person().put("/dav/ada/b", large).is(201);
+            s3.person().put("/api/drive/object", large).is(201);
+            s3.person().post("/api/drive/upload", large, "Tus-Resumable", "1.0.0", "Upload-Length",
+                    Integer.toString(large.length), "Content-Type", "application/offset+octet-stream").is(201);
+            s3.client().putObject(put -> put.bucket(bucket).key("c"), RequestBody.fromBytes(large));
 
-            assertThat(s3.person().write("/api/drive/files/ada/small", "the limit is untouched")).isEqualTo(201);
+            assertThat(stranger.put("/api/drive/files/public/a", large).problem()).isEqualTo("rate-limited");
+            assertThat(stranger.put("/api/drive/object", large).problem()).isEqualTo("rate-limited");
+            assertThat(stranger.write("/api/drive/files/public/small", "the limit is untouched")).isEqualTo(201);
         }
     }
 

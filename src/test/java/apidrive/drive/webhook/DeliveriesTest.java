@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import apidrive.common.batch.FixedClient;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.Spaces;
 import apidrive.directory.backup.RestoreRows;
@@ -22,7 +19,6 @@ import apidrive.directory.log.Fold;
 import apidrive.directory.rewind.RewindJob;
 import apidrive.directory.rewind.Rewinds;
 import apidrive.directory.secret.MasterKey;
-import apidrive.directory.webhook.BucketNotifications;
 import apidrive.directory.webhook.Deliveries;
 import apidrive.directory.webhook.EventFilter;
 import apidrive.directory.webhook.EventFilter.Kind;
@@ -203,7 +199,7 @@ class DeliveriesTest extends RowsOnly {
     }
 
     @Test
-    void only_watched_changes_list_their_files_and_the_lists_count_as_rows() {
+    void only_watched_changes_list_their_files() {
         fill("ada/b/", 2_000);
         put(ada, "ada/watched/file", 1);
         watch("ada/watched/", EventFilter.ALL);
@@ -212,8 +208,7 @@ class DeliveriesTest extends RowsOnly {
 
         move(ada, "ada/c/", "ada/watched/c/");
 
-        assertThat(database.number("SELECT max(added) FROM directory.row_usage"))
-                .isGreaterThan(database.number("SELECT sum(octet_length(objects)) FROM directory.change"));
+        assertThat(database.number("SELECT count(objects) FROM directory.change")).isOne();
     }
 
     @Test
@@ -249,21 +244,6 @@ class DeliveriesTest extends RowsOnly {
             }
             assertThat(strict.test(allowed).orElseThrow()).contains("private");
         }
-    }
-
-    @Test
-    void a_client_that_sends_many_large_filters_must_wait() {
-        List<EventFilter> many = Collections.nCopies(300_000,
-                new EventFilter("", EventFilter.ALL.kinds(), "a".repeat(1_000), ""));
-        BucketNotifications notifications = new BucketNotifications(directory, runner);
-
-        new FixedClient("a", "").serve(() -> {
-            assertThatThrownBy(() -> notifications.set("ada", "none", Map.of("", many), ada))
-                    .hasMessageNotContaining("many large changes");
-            assertThatThrownBy(() -> webhooks.update("ada", UUID.randomUUID(), Optional.empty(), Optional.of(many),
-                    ada)).hasMessageContaining("many large changes");
-            return assertThatThrownBy(() -> put(ada, "ada/file", 1)).hasMessageContaining("many large changes");
-        });
     }
 
     private UUID watch(String folder, EventFilter... filters) {

@@ -210,9 +210,9 @@ class InstanceTest {
     @Test
     void refuses_a_store_over_the_quota_and_deletes_a_file() {
         instance.store("x", "filename=d");
-        instance.node().database().execute("UPDATE directory.space SET quota = 9, used = 9 WHERE name = 'hifadhi'");
+        instance.node().database().execute("UPDATE directory.space SET quota = 1 WHERE name = 'hifadhi'");
         String refused = instance.store("x", "filename=e");
-        instance.node().database().execute("UPDATE directory.space SET quota = NULL, used = NULL");
+        instance.node().database().execute("UPDATE directory.space SET quota = NULL");
 
         assertThat(refused).isEqualTo("409 Insufficent Storage");
         assertThat(instance.post("delete", "query_string=Kalahari@d")).isEqualTo("200 Kalahari@d");

@@ -1,26 +1,18 @@
 package apidrive.object.owner;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nodes of a closed network share the limit of an owner, and remove its chunks together. */
 class StrangersInNetworkIT {
@@ -50,37 +42,6 @@ class StrangersInNetworkIT {
                 assertThat(first.database().texts("SELECT owner FROM apidrive.lease_owner"))
                         .containsExactlyInAnyOrder("address 127.0.0.1/32", "address 2001:db8::/64");
             }
-        }
-    }
-
-    @Thorough
-    @ParameterizedTest
-    @ValueSource(strings = {"ada/", "public/"})
-    void an_upload_on_another_node_counts_until_that_node_stops(String space) throws IOException {
-        try (TestNetwork network = TestNetwork.start(3, TestNetwork.closed(TestNode.NETWORK_KEY_FILE))) {
-            TestClient root = TestAccounts.administrator(network.node(0));
-            TestClient ada = TestAccounts.invite(root, "ada");
-            root.json("PUT", "/api/admin/spaces/ada", "Quota", 24_000_000).is(204);
-            String token = ada.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "test")
-                    .text("Secret").orElseThrow();
-            String path = TestFiles.FILES + space + "file";
-            byte[] bytes = TestFiles.random(22_000_000);
-
-            try (Socket unfinished = new Socket("127.0.0.1", network.node(1).uri("").getPort())) {
-                unfinished.getOutputStream().write(("PUT " + path + " HTTP/1.1\r\nHost: localhost\r\n"
-                        + "Content-Length: 23000000\r\nAuthorization: Bearer " + token + "\r\n\r\n").getBytes(UTF_8));
-                unfinished.getOutputStream().write(bytes);
-                await().until(() -> network.node(1).database().number(CHUNKS) >= 320);
-
-                await().ignoreExceptions().until(() -> {
-                    // The first attempt may be faster than the answer of the other node.
-                    boolean isAbsent = Set.of(204, 404).contains(ada.delete(path).status());
-                    return isAbsent && ada.put(path, bytes).text().contains("uploads on other servers");
-                });
-                network.stop(1);
-            }
-
-            await().ignoreExceptions().until(() -> ada.put(path, bytes), reply -> reply.status() != 503).is(201);
         }
     }
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StrangersTest {
     private static final int SLOT = Chunk.MAX_BYTES;
     private static final int ADDRESS_SLOTS = 20;  // of 800: a quarter of a tenth
-    private static final int FILE_OVERHEAD = 4_096;  // bytes that a stranger's file counts beyond its size and rows
+    private static final int FILE_OVERHEAD = 4_096;  // bytes that a stranger's file counts beyond its size
     private static final String FILES = TestFiles.FILES;
     private static final String TUS = "/api/drive/upload";
     private static final Random RANDOM = new Random(1);
@@ -137,14 +137,13 @@ class StrangersTest {
         String file = eve.put("/dtfc/own", random(9)).document().text("sha512").orElseThrow();
         byte[] object = random(9);
         bob.put("/api/drive/object", object).is(201);
-        node.directory()
-                .execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', NULL, 0, 2e7, 0, 0)");
+        String fill = "INSERT INTO directory.ledger_difference (payer, current_bytes) VALUES (?, ?)";
+        node.directory().update(fill, "address 192.0.2.1/32", 20_000_000);
         try {
             eve.delete("/dtfc/" + Hashing.sha512().hashBytes(object)).is(507);
             assertThat(eve.delete("/dtfc/" + file).status()).isLessThan(300);
         } finally {
-            node.directory()
-                    .execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', NULL, 0, -2e7, 0, 0)");
+            node.directory().update(fill, "address 192.0.2.1/32", -20_000_000);
         }
     }
 
@@ -243,7 +242,7 @@ class StrangersTest {
         List<Integer> answers = TestClient.concurrently(2 * ADDRESS_SLOTS,
                 i -> eve.post(FILES + "public/tree/?copy=tree" + i + "/").status());
 
-        assertThat(answers.stream().filter(status -> status != 507)).hasSize(ADDRESS_SLOTS - 2);
+        assertThat(answers.stream().filter(status -> status != 507)).hasSize(ADDRESS_SLOTS - 3);  // folders count too
         eve.put(FILES + "public/more", slot).is(507);
         eve.delete(FILES + "public/tree/file").is(204);
         eve.put(FILES + "public/more", slot).is(201);
@@ -355,7 +354,7 @@ class StrangersTest {
         assertThat(Stream.of(kim.put("/api/drive/object", tooMuch), kim.put(FILES + "public/kim", tooMuch),
                 create(kim, tooMuch.length), kim.put("/dtfc/kim", tooMuch)).map(Reply::status)).containsOnly(507);
 
-        kim.put(FILES + "public/kim", random(SLOT)).is(201);
+        kim.put(FILES + "public/kim", random(SLOT + 1)).is(201);
         assertThat(fill(kim)).isEqualTo(2);
 
         await().untilAsserted(() -> assertThat(admin.get("spaces/kim").ok().number("Outside").getAsLong())

@@ -62,7 +62,8 @@ class UploadTableTest {
         database.execute("INSERT INTO directory.full_node VALUES (gen_random_uuid(), '', 0)");
 
         assertThatThrownBy(() -> uploads.create(digest(2), row, NO_CHECK)).hasMessageContaining("is full");
-        assertThatThrownBy(() -> uploads.save(claim, row.upload(), row.state(), 1)).hasMessageContaining("is full");
+        assertThatThrownBy(() -> uploads.save(claim, row.upload(), row.state(), NO_CHECK))
+                .hasMessageContaining("is full");
         assertThatThrownBy(() -> uploads.claim(digest(1), 0, NOON)).hasMessageContaining("is full");
         uploads.delete(digest(1), NOON);
     }
@@ -77,22 +78,6 @@ class UploadTableTest {
         uploads.delete(digest(4), NOON);
         assertThat(database.texts("SELECT pin::text FROM directory.object_pin")).containsExactly(pin.toString());
         assertThat(database.number("SELECT count(*) FROM directory.pending_release")).isZero();
-    }
-
-    @Test
-    void a_superseded_part_counts_although_its_upload_is_gone() {
-        uploads.create(digest(5), pinned(new UUID(5, 5), NOON.plusSeconds(20)), NO_CHECK);
-        UploadTable.Claim late = uploads.claim(digest(5), 0, NOON);
-        uploads.delete(digest(5), NOON);
-
-        uploads.addDiscarded(late, 1_000);
-
-        assertThat(database.number("SELECT size FROM directory.pending_release")).isEqualTo(1_000);
-
-        database.execute("DELETE FROM directory.pending_release");
-        uploads.addDiscarded(late, 2_000);
-
-        assertThat(database.number("SELECT bytes FROM directory.release_count")).isEqualTo(2_000);
     }
 
     @Test
@@ -114,7 +99,7 @@ class UploadTableTest {
 
         UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30));
         Upload further = upload(7, NOON.plus(HOUR)).upload();
-        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, 0)))
+        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NO_CHECK)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.requireCurrent(first))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON, any -> { })))
@@ -122,7 +107,7 @@ class UploadTableTest {
         assertThat(database.number("SELECT count(*) FROM directory.object_pin")).as("objects").isZero();
         uploads.release(first);
         uploads.requireCurrent(second);
-        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}), 2);
+        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}), NO_CHECK);
         uploads.release(second);
 
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);

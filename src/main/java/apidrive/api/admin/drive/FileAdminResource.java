@@ -4,6 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
 import apidrive.api.admin.AuditedActions;
 import apidrive.api.admin.CachedQuery;
 import apidrive.api.admin.QueryParameters;
@@ -15,20 +25,10 @@ import apidrive.common.wire.Format;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
-import apidrive.directory.RowUsage;
 import apidrive.directory.account.Audit;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.listing.Listing;
 import apidrive.http.auth.AccessFilter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 
 /** The spaces of the directory, with their files and folders. */
 @Path("/api/admin")
@@ -36,14 +36,14 @@ import jakarta.ws.rs.core.Context;
 public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM directory.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
-    private static final String LIMITS = """
-            SELECT name, quota, used, %s FROM directory.space LEFT JOIN directory.row_usage USING (space)"""
-            .formatted(RowUsage.COLUMNS);
+    private static final String LEDGER = """
+            SELECT name, quota, current_bytes, deleted_bytes, files, (SELECT max_files FROM directory.policy)
+              FROM directory.space, directory.balance('space ' || space)""";
 
     private record Usage(String name, long files, long bytes, long inTrash) {
     }
 
-    private record Limits(String name, Long quota, Long used, RowUsage rows) {
+    private record Balance(String name, Long quota, long used, long deleted, long fileCount, long maxFiles) {
     }
 
     private final Database database;
@@ -72,16 +72,15 @@ public final class FileAdminResource {
     @GET
     @Path("spaces")
     public List<Document> usage() {
-        Map<String, Limits> all = database.rows(LIMITS, row ->
-                new Limits(row.getString(1), row.getObject(2, Long.class),
-                row.getObject(3, Long.class), RowUsage.of(row)))
-                .stream().collect(Collectors.toMap(Limits::name, limits -> limits));
+        Map<String, Balance> all = database.rows(LEDGER, row -> new Balance(row.getString(1),
+                row.getObject(2, Long.class), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)))
+                .stream().collect(Collectors.toMap(Balance::name, balance -> balance));
         return usage.result().stream().filter(space -> all.containsKey(space.name())).map(space -> {
-            Limits limits = all.get(space.name());
+            Balance balance = all.get(space.name());
             return new Document().with("Name", space.name()).with("Files", space.files()).with("Bytes", space.bytes())
-                    .with("InTrash", space.inTrash()).with("Quota", limits.quota())
-                    .with("Used", limits.used())
-                    .with("RowBytes", limits.rows().bytes()).with("RowLimit", limits.rows().limit());
+                    .with("InTrash", space.inTrash()).with("Quota", balance.quota()).with("Used", balance.used())
+                    .with("Deleted", balance.deleted()).with("FileCount", balance.fileCount())
+                    .with("MaxFiles", balance.maxFiles());
         }).toList();
     }
 

@@ -110,8 +110,9 @@ class UploadRoutesTest {
 
         assertThat(ada.list("", "d:quota-available-bytes")).containsValue("10000");
         assertThat(ada.property("", "d:quota-available-bytes")).isEqualTo("100000");
-        assertThat(node.directory().number("SELECT sum(parts) FROM directory.space WHERE name IN ('%s', '%s')"
-                .formatted(team, ada.name()))).isZero();
+        assertThat(node.directory().number("""
+                SELECT sum(unfinished_bytes) FROM directory.space, directory.balance('space ' || space)
+                 WHERE name IN (?, ?)""", team, ada.name())).isZero();
         ada.client().call("MKCOL", url(ada), null, "OC-Total-Length", "100001").is(507);
         begin(ada).put("1", new byte[100_001]).is(507);
     }
