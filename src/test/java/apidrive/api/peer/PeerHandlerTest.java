@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -71,8 +72,6 @@ class PeerHandlerTest {
     private static final NodeKey STRANGER = NodeKey.generate(new SecureRandom());
     private static final Optional<KeyRing> KEY = Optional.of(KeyRing.of("0123456789abcdef".getBytes(US_ASCII)));
     private static final int MAX_BYTES = 100_000;
-    /** A clock far enough ahead that a server which has just started accepts its calls. */
-    private static final InstantSource AHEAD = InstantSource.offset(InstantSource.system(), Duration.ofMillis(29_990));
     private static final List<ByteBuffer> NOTHING = List.of();
 
     private record Route(String path, boolean isForMembers, UnaryOperator<byte[]> answer) implements PeerRoute {
@@ -115,6 +114,9 @@ class PeerHandlerTest {
         }
     }
 
+    private final InstantSource serverStart = InstantSource.fixed(Instant.now());
+    /** A clock far enough ahead that the server, which has just started, accepts its calls. */
+    private final InstantSource ahead = InstantSource.offset(serverStart, Duration.ofSeconds(30));
     private final RejectionCounts rejections = new RejectionCounts();
     private final List<PeerClient> clients = new ArrayList<>();
     private Server server;
@@ -128,8 +130,7 @@ class PeerHandlerTest {
                 }), new Route("/api/peer/broken", true, body -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
-        PeerHandler handler = new PeerHandler(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()),
-                routes,
+        PeerHandler handler = new PeerHandler(new RequestSigner("net", 10, KEY, SERVER, serverStart), routes,
                 id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), rejections);
         server = new Server();
         ServerConnector connector = new ServerConnector(server);
@@ -176,7 +177,7 @@ class PeerHandlerTest {
     @Test
     void refuses_calls_that_impersonate_a_member_or_the_receiver() throws Exception {
         String own = capture(client("net", KEY, STRANGER), SERVER.id());
-        String members = capture(client("net", KEY, MEMBER, AHEAD), SERVER.id());
+        String members = capture(client("net", KEY, MEMBER, ahead), SERVER.id());
         String asMember = own.replaceFirst("Apidrive-Node: \\S+", "Apidrive-Node: " + field(members, "Apidrive-Node"));
 
         assertThat(answer(asMember)).startsWith("HTTP/1.1 403").contains("wrong-network-key");
@@ -187,7 +188,7 @@ class PeerHandlerTest {
 
     @Test
     void refuses_replayed_altered_and_misaddressed_calls() throws Exception {
-        PeerClient client = client("net", KEY, MEMBER, AHEAD);
+        PeerClient client = client("net", KEY, MEMBER, ahead);
         String call = capture(client, SERVER.id());
 
         assertThat(answer(call)).startsWith("HTTP/1.1 200").endsWith("hello");
