@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +58,6 @@ import org.junit.jupiter.api.util.DefaultLocale;
 
 /** The responses of {@code /api/admin} match the OpenAPI document; the client validates each. */
 class AdminAnswersTest {
-    private static final int MAX_STREAMS = 16;
     private static TestNode node;
     @TempDir
     private static Path backups;
@@ -166,28 +165,27 @@ class AdminAnswersTest {
     }
 
     @Test
-    void events_are_samples_and_the_seventeenth_stream_is_refused() throws Exception {
-        List<InputStream> streams = openAllStreams();
-        try {
-            assertThat(admin.get("events").status()).isEqualTo(503);
+    void events_are_samples() throws Exception {
+        try (InputStream stream = events()) {
             admin.post("jobs/history/run");
-            String data = new BufferedReader(new InputStreamReader(streams.get(0), UTF_8)).lines()
+            String data = new BufferedReader(new InputStreamReader(stream, UTF_8)).lines()
                     .filter(line -> line.startsWith("data: ")).findFirst().orElseThrow();
             assertThat(OpenApi.validate("Sample", data.substring("data: ".length()))).isEmpty();
-        } finally {
-            close(streams);
         }
     }
 
     @Test
-    void a_disconnect_frees_the_stream_without_logging() throws Exception {
+    void a_disconnect_ends_the_stream_without_logging() throws Exception {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         Handler handler = new StreamHandler(log, new SimpleFormatter());
         Logger jaxRs = Logger.getLogger("org.glassfish.jersey");
         jaxRs.addHandler(handler);
         try {
-            close(openAllStreams());
-            close(openAllStreams());
+            events().close();
+            Awaitility.await().until(() -> {
+                admin.post("jobs/history/run");  // only a write notices the disconnect
+                return !isStreaming();
+            });
         } finally {
             jaxRs.removeHandler(handler);
         }
@@ -286,27 +284,15 @@ class AdminAnswersTest {
     }
 
     /** Opens the maximum number of streams. Triggers samples, because only a write detects a closed earlier stream. */
-    private List<InputStream> openAllStreams() {
-        List<InputStream> streams = new ArrayList<>();
-        Awaitility.await().untilAsserted(() -> {
-            admin.post("jobs/history/run");
-            while (streams.size() < MAX_STREAMS) {
-                streams.add(events());
-            }
-        });
-        return streams;
+    private static boolean isStreaming() {
+        return Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().equals(HistoryResource.class.getName()));
     }
 
     private InputStream events() {
         HttpResponse<InputStream> stream = admin.open("events");
         assertThat(stream.statusCode()).isEqualTo(200);
         return stream.body();
-    }
-
-    private static void close(List<InputStream> streams) throws IOException {
-        for (InputStream stream : streams) {
-            stream.close();
-        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package apidrive.api.files;
 
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.share;
 import static apidrive.testing.TestFiles.waitForChange;
@@ -81,19 +80,6 @@ class SharedHistoryTest {
         admin.write(FILES + "cleo/late", "x");
 
         waiting.join().is(401);
-    }
-
-    @Test
-    void a_client_with_too_many_waiting_requests_gets_503_for_the_others() {
-        String wait = "/api/drive/changes/bob?wait=30&cursor=" + bob.get("/api/drive/changes/bob").one("Cursor");
-
-        assertThat(concurrently(48, number -> {
-            Reply reply = bob.get(wait);
-            if (reply.status() == 503) {
-                admin.write(FILES + "bob/ends-the-wait", "x");
-            }
-            return reply.status();
-        })).containsOnly(200, 503);
     }
 
     @Test

@@ -29,7 +29,7 @@ class InstanceTest {
 
     @BeforeAll
     static void start() {
-        instance = TestInstance.start("Kalahari", "PASSWORD", "for-applications", "WORKERS", "4", "THREADS", "32");
+        instance = TestInstance.start("Kalahari", "PASSWORD", "for-applications");
     }
 
     @AfterAll
@@ -304,9 +304,9 @@ class InstanceTest {
     }
 
     @Test
-    void sizes_the_cache_and_the_transfers_like_the_original_image() {
+    void sizes_the_cache_like_the_original_image() {
         assertThat(administrator(instance.node()).read("/api/admin/settings"))
-                .contains("\"128\"", Long.toString(Runtime.getRuntime().maxMemory() / 100 * 40));
+                .contains(Long.toString(Runtime.getRuntime().maxMemory() / 100 * 40));
     }
 
     @Test

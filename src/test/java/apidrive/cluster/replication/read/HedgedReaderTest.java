@@ -60,11 +60,14 @@ class HedgedReaderTest {
     @Test
     void a_chunk_that_no_peer_has_is_not_missing_while_this_node_is_busy() {
         MemoryChunkStore store = new MemoryChunkStore(1);
-        ChunkService.Limits noPermits = new ChunkService.Limits(1, 1, Duration.ofSeconds(1), 1, 0, 0, 0);
+        ChunkService.Limits limits = new ChunkService.Limits(1, 1, Duration.ofSeconds(1), 1, 1, 1, 0);
+        InstantSource failsEachLookup = () -> {
+            throw Problem.BUSY.because("not now");
+        };
         HedgedReader direct = new HedgedReader(network, this::replicaStore, 3, Runnable::run, hedges::add,
                 new Random(1));
-        try (ChunkService busy = new ChunkService(store, store, new MemoryBlockList(), InstantSource.system(),
-                ChunkStoreContract.MONTH, noPermits, new SimpleMeterRegistry())) {
+        try (ChunkService busy = new ChunkService(store, store, new MemoryBlockList(), failsEachLookup,
+                ChunkStoreContract.MONTH, limits, new SimpleMeterRegistry())) {
             ReplicatedChunks chunks = new ReplicatedChunks(busy, network, this::replicaStore, null, direct, null,
                     null, new WriteConcern(3, 2, false), 0);
 
