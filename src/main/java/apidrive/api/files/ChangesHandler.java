@@ -66,9 +66,9 @@ public final class ChangesHandler implements Handler {
         Shutdown shutdown = new Shutdown(request.http().getServletContext());
         long start = System.nanoTime();
         Batch batch = idle;
-        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos() && !shutdown.hasBegun()) {
+        while (batch.isIdle() && System.nanoTime() - start < wait.toNanos() && !shutdown.hasBegun()
+                && !admission.isAbandoned()) {
             admission.awaitWithoutPlace(ChangesHandler::pause);
-            admission.requireNotCancelled();
             if (feed.isChanged(batch)) {
                 batch = read(request, Optional.of(batch.cursor()));
             }

@@ -49,6 +49,11 @@ public interface Admission {
     default void cancel(ProblemException reason) {
     }
 
+    /** Whether the request was cancelled, or its connection is known to be closed. A waiting route must end then. */
+    default boolean isAbandoned() {
+        return false;
+    }
+
     /** Throws the reason if the request was cancelled. Call it in long work that neither receives nor sends. */
     default void requireNotCancelled() {
     }

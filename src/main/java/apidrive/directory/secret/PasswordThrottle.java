@@ -111,11 +111,7 @@ public final class PasswordThrottle {
 
     private void awaitTurnAndPause(FairQueue.Ticket turn, Try attempt, Admission request) {
         long start = System.nanoTime();
-        boolean hasTurn = turn.awaitWhile(() -> {
-            request.requireNotCancelled();
-            return System.nanoTime() - start < MAX_WAIT.toNanos();
-        });
-        if (!hasTurn) {
+        if (!turn.awaitWhile(() -> !request.isAbandoned() && System.nanoTime() - start < MAX_WAIT.toNanos())) {
             throw LOCKED_OUT.because("there were several wrong passwords, and other tries are waiting; try again in "
                     + MAX_PAUSE.toSeconds() + " seconds", MAX_PAUSE);
         }

@@ -115,6 +115,11 @@ final class Place implements Admission {
     }
 
     @Override
+    public boolean isAbandoned() {
+        return exchange.isGone();
+    }
+
+    @Override
     public void requireNotCancelled() {
         exchange.cancellation().ifPresent(reason -> {
             throw reason;
@@ -122,7 +127,7 @@ final class Place implements Admission {
     }
 
     private void await(RequestClass wanted) {
-        if (!enter(wanted).awaitWhile(() -> !exchange.isGone() && !hasWaitedTooLong())) {
+        if (!enter(wanted).awaitWhile(() -> !isAbandoned() && !hasWaitedTooLong())) {
             leave();
             throw Gate.busy();
         }
