@@ -97,7 +97,7 @@ public final class TextIndexJob implements Job {
         FileVersion version = item.version().orElseThrow();
         try {
             OpenFile file = new OpenFile(version, services.openWithoutCaller(space, version));
-            return Result.parsed(item, Optional.of(texts.of(file, name(version)).text()));
+            return Result.parsed(item, Optional.of(texts.forJob(file, name(version)).text()));
         } catch (UnreadableFile e) {
             return Result.parsed(item, Optional.empty());
         } catch (RuntimeException e) {  // one file must not hold up the queue

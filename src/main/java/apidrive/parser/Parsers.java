@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * never makes a person wait. Thread-safe.
  */
 public final class Parsers implements AutoCloseable {
-    public static final int PROCESSES_FOR_REQUESTS = 2;
     private static final Logger LOG = LoggerFactory.getLogger(Parsers.class);
+    private static final int PROCESSES_FOR_REQUESTS = 2;
     private static final int PROCESSES_FOR_JOBS = 1;
     private static final int MAX_FILES_PER_PROCESS = 2_000;  // the caches of libraries only grow
     private static final String TOO_MANY = "too many files are waiting to be read";

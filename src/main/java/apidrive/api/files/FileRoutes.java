@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.api.objects.UploadResource;
+import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Disposition;
@@ -94,6 +95,7 @@ public abstract class FileRoutes implements Handler {
     }
 
     private Answer text(FileRequest request, OpenFile file) {
+        RequestScope.admission(request.http()).moveTo(RequestClass.HEAVY);
         try {
             ExtractedText text = parts.texts().of(file, request.path().name());
             return request.answer(new Document().with("Text", text.text()).with("IsComplete", text.isComplete()));

@@ -4,6 +4,7 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.thumbnail.ThumbnailStore;
 import apidrive.drive.OpenFile;
 import apidrive.parser.FileSource;
+import apidrive.parser.ParserTask;
 import apidrive.parser.Parsers;
 import apidrive.parser.UnreadableFile;
 import apidrive.parser.text.ExtractedText;
@@ -13,6 +14,10 @@ import java.util.Optional;
 
 /** Has a parser process extract the text of files. Stores no text, only why a file has none. Thread-safe. */
 public final class Texts {
+    private interface Processes {
+        byte[] run(Class<? extends ParserTask> task, String argument, FileSource file) throws UnreadableFile;
+    }
+
     private final Parsers parsers;
     private final ThumbnailStore failures;
 
@@ -28,6 +33,15 @@ public final class Texts {
      * @throws UnreadableFile with the lasting reason why there is no text
      */
     public ExtractedText of(OpenFile file, String name) throws UnreadableFile {
+        return extract(file, name, parsers::run);
+    }
+
+    /** Returns the text like {@link #of}, but from a process for jobs, so that no request waits for it. */
+    public ExtractedText forJob(OpenFile file, String name) throws UnreadableFile {
+        return extract(file, name, parsers::runForJob);
+    }
+
+    private ExtractedText extract(OpenFile file, String name, Processes processes) throws UnreadableFile {
         FileVersion version = file.version();
         if (!version.object().label().contentEncoding().isEmpty()) {
             throw new UnreadableFile("This file was stored with a Content-Encoding, which the server does not decode");
@@ -39,7 +53,7 @@ public final class Texts {
             throw new UnreadableFile(known.get());
         }
         try {
-            return ExtractedText.decode(parsers.runForJob(TextTask.class, format.name(), source));
+            return ExtractedText.decode(processes.run(TextTask.class, format.name(), source));
         } catch (UnreadableFile e) {
             failures.putTextFailure(version, format, e);
             throw e;
