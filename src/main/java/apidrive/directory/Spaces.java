@@ -10,9 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -29,11 +27,9 @@ import com.google.common.math.LongMath;
 
 /**
  * The rows of {@code space}: creation, settings, and the use of the quota. Static methods run in the caller's
- * transaction. A node has one instance, which limits its scans. Thread-safe.
+ * transaction. Thread-safe.
  */
 public final class Spaces {
-    private static final int MAX_SCANS = 2;  // one large space does not hold up the others
-
     private static final String CREATE = """
             WITH created AS (
                 INSERT INTO directory.space (name, account, quota)
@@ -140,24 +136,18 @@ public final class Spaces {
     }
 
     private final Database database;
-    private final Bulkhead scans = new Bulkhead(MAX_SCANS, "too many spaces are being counted");
 
     public Spaces(Database database) {
         this.database = database;
     }
 
-    /** Runs work that scans a whole space. Only a few scans run at a time. Throws BUSY after a long wait. */
-    public <T> T scan(Supplier<T> work) {
-        return scans.run(work);
-    }
-
-    /** Counts the bytes of a space with a {@link #scan}. Throws NOT_FOUND. */
+    /** Counts the bytes of a space. Throws NOT_FOUND. */
     public Usage usage(String name) {
-        return scan(() -> database.inTransactionByIndex(connection -> Sql.first(connection, USAGE, row ->
+        return database.inTransactionByIndex(connection -> Sql.first(connection, USAGE, row ->
                 new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
                         row.getLong(4), row.getLong(5), new HistoryUsage(row.getLong(6), row.getLong(7),
                         row.getLong(8), row.getInt(9), Instants.nullable(row, 10)), row.getLong(11), row.getLong(12)),
-                null, name))).orElseThrow(() -> unknown(name));
+                null, name)).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */

@@ -63,9 +63,9 @@ public final class SpaceStorage {
         policies.requireStores(space, layout, caller);
     }
 
-    /** Scans the whole space; throws BUSY after a long wait for other scans. */
+    /** Scans the whole space, so a request must be a heavy one. */
     public StorageStatus status(String space, Caller caller) {
-        return new StorageStatus(policy(space, caller), spaces.scan(() -> StorageReport.of(database, space, caller)),
+        return new StorageStatus(policy(space, caller), StorageReport.of(database, space, caller),
                 spaces.fewestCopies(space, network.defaultCopies()), network.servers().getAsInt(),
                 network.copiesCheck().get());
     }

@@ -2,12 +2,14 @@ package apidrive.api.storage;
 
 import java.util.Optional;
 
+import apidrive.common.gate.RequestClass;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.right.Caller;
 import apidrive.directory.store.StoreVerification;
 import apidrive.directory.store.Stores;
 import apidrive.http.Fields;
+import apidrive.http.RequestScope;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.SpaceStorage;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,7 +43,7 @@ public final class SpaceStorageResource {
     @GET
     public Document status(@PathParam("space") String space, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        return status(space, caller);
+        return status(space, caller, request);
     }
 
     /** Replaces the whole policy, and returns the new status. */
@@ -51,7 +53,7 @@ public final class SpaceStorageResource {
     public Document setPolicy(@PathParam("space") String space, Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         storage.setPolicy(space, PolicyDocuments.read(body), caller);
-        return status(space, caller);
+        return status(space, caller, request);
     }
 
     @DELETE
@@ -70,7 +72,8 @@ public final class SpaceStorageResource {
         verification.request(Optional.of(space), Fields.id(id), caller);
     }
 
-    private Document status(String space, Caller caller) {
+    private Document status(String space, Caller caller, HttpServletRequest request) {
+        RequestScope.admission(request).moveTo(RequestClass.HEAVY);
         return StatusDocuments.space(space, storage.status(space, caller), caller)
                 .with("MayAddStores", stores.mayAdd(caller));
     }

@@ -3,11 +3,13 @@ package apidrive.legacy.cloudstrype.files;
 import java.util.ArrayList;
 import java.util.List;
 
+import apidrive.common.gate.RequestClass;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.directory.store.StorageReport;
 import apidrive.directory.store.StoreKind;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;
 
@@ -20,6 +22,7 @@ record StatisticsRoutes(FilesParts parts) {
     }
 
     private Answer ownClouds(Call call) {
+        RequestScope.admission(call.request()).moveTo(RequestClass.HEAVY);
         StorageReport report = parts.storage().status(call.account(), call.caller()).report();
         List<Document> clouds = new ArrayList<>();
         long used = report.chunkBytes() + report.inlineBytes();
