@@ -14,11 +14,10 @@ import apidrive.directory.s3.Lifecycles;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.VersionLocks;
 import apidrive.directory.webhook.BucketNotifications;
-import apidrive.http.download.ObjectResponder;
 
-/** What S3 asks the directory itself. {@code responder} limits concurrent downloads. */
+/** What S3 asks the directory itself. */
 public record S3Storage(Buckets buckets, BucketSettings settings, Keys keys, KeyDeletions deletions,
         KeyListing listing, Multiparts multiparts, BucketAccess access, BucketNames names, BucketGuests guests,
         AcceptedBuckets accepted, BucketNotifications notifications, Lifecycles lifecycles, BucketLocks bucketLocks,
-        VersionLocks versionLocks, ObjectResponder responder) {
+        VersionLocks versionLocks) {
 }

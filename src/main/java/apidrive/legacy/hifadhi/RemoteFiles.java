@@ -83,8 +83,7 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
     private Answer passOn(Instance owner, QueryString file, HifadhiRequest request) throws IOException {
         OwnerDownload download = downloadForClient(owner, file, request);
         RequestScope.onEnd(download::close);
-        Answer answer = download.passOn(request.http(), file.label());
-        return answer;
+        return download.passOn(request.http(), file.label());
     }
 
     private OwnerDownload downloadForClient(Instance owner, QueryString file, HifadhiRequest request)

@@ -50,7 +50,6 @@ import apidrive.http.FileUrl;
 import apidrive.http.KnownParameters;
 import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
-import apidrive.http.download.ObjectResponder;
 import apidrive.http.route.Route;
 import apidrive.object.read.RangeReader;
 
@@ -58,8 +57,8 @@ import apidrive.object.read.RangeReader;
  * Uploads in parts, which the apps call chunks. MKCOL starts one, PUT adds a part to it, PROPFIND lists the parts that
  * have arrived, and a MOVE of {@code .file} in it writes the file.
  */
-public record UploadRoutes(Database database, SyncUploads uploads, DavMethods dav, Drives drives,
-        ObjectResponder responder) implements SyncRoutes {
+public record UploadRoutes(Database database, SyncUploads uploads, DavMethods dav, Drives drives)
+        implements SyncRoutes {
     private static final String UPLOADS = "/remote.php/dav/uploads";
     private static final Pattern UPLOAD_AND_PART = Pattern.compile(UPLOADS + "/[^/]+/([^/]{1,255})(?:/([^/]*))?");
     private static final String TOTAL_LENGTH = "OC-Total-Length";
