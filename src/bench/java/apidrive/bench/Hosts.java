@@ -37,7 +37,7 @@ final class Hosts {
         this.testbed = testbed;
         this.plan = plan;
         storing = new NodeHost("node", testbed.jetty("storing", Testbed.STORED), this::clear);
-        cold = new NodeHost("node", testbed.jetty("cold", Testbed.PRELOADED, "--cache-bytes=0", ObjectReaders.OPTION));
+        cold = new NodeHost("node", testbed.jetty("cold", Testbed.PRELOADED, "--cache-bytes=0"));
         hot = new NodeHost("node", testbed.jetty("hot", Testbed.PRELOADED));
         tomcatStoring = new NodeHost(TOMCAT, testbed.tomcat("tomcat-storing", Testbed.STORED), this::clear);
         tomcatHot = new NodeHost(TOMCAT, testbed.tomcat("tomcat-hot", Testbed.PRELOADED));

@@ -8,9 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Reads ranges of one object with many concurrent clients, like viewers of one video. */
 final class ObjectReaders implements Contender {
     /** Concurrent readers. */
-    static final int READERS = 100;
-    /** The option that lets a node serve this many readers. */
-    static final String OPTION = "--downloads=" + READERS;
+    private static final int READERS = 100;
     private static final int RANGE_BYTES = 1 << 20;
 
     private final int mebibytes;
