@@ -49,7 +49,7 @@ services:
     security_opt: ["no-new-privileges:true"]
     shm_size: 256m   # for the files of parser processes
     mem_limit: 3g
-    pids_limit: 1024
+    pids_limit: 8192   # each running request has a thread
     stop_grace_period: 45s
     restart: unless-stopped
     logging: {driver: json-file, options: {max-size: 100m}}   # by default, Docker keeps the whole log

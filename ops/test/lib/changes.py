@@ -52,7 +52,7 @@ def sha256(data):
 
 
 def send(url, method, path, body, headers):
-    """Each request comes from another address, so that trying revoked credentials locks no other out.
+    """Each request comes from another address, so that the limits of one address do not apply.
 
     The address is in the upper half of the node's /8 network, which must belong to this machine, as 127.0.0.0/8 does.
     """
