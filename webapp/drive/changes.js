@@ -7,6 +7,7 @@ import { count, plural, sentence } from '../shared/format.js';
 import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
 import { ObjectLocked } from '../shared/http.js';
 import { numbered } from '../shared/names.js';
+import { poll } from '../shared/poll.js';
 import { toast } from '../shared/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
@@ -87,9 +88,21 @@ export const removeFavourites = (items) => changeEach(items, (item) => setFavour
 export async function copy(items) {
   const folder = await pickFolder({ title: `Copy ${describe(items)}`, label: 'Copy here', items });
   if (folder) {
-    await changeEach(items, (item) => toFreeName(api.copy, item, folder, isSame(parentOf(item), folder) ? 2 : 1),
-      `copied to ${describe([folder])}`);
+    const copyItem = (item, report) => toFreeName((from, to) => copyWithProgress(from, to, report), item, folder,
+      isSame(parentOf(item), folder) ? 2 : 1);
+    await changeEach(items, copyItem, `copied to ${describe([folder])}`);
   }
+}
+
+/** The copy of a folder grows while the server works, so its number of files is the progress. */
+function copyWithProgress(item, to, report) {
+  const countFiles = async () => {
+    const done = Math.min((await api.info(to)).Files, item.Files);
+    report({ text: `Copying ${describe([item])}… ${count(done)} of ${plural(item.Files, 'file')}`, done,
+      total: item.Files });
+  };
+  const stop = item.Files > 0 ? poll(countFiles, PROGRESS_INTERVAL, () => {}) : null;
+  return api.copy(item, to).finally(stop);
 }
 
 export function trash(items) {
@@ -187,18 +200,22 @@ async function toFreeName(put, item, folder, number) {
 
 /**
  * Changes one item after the other, also after a failure. `change` may resolve with an array of the items that it has
- * changed instead. `undo` gets the items that were changed.
+ * changed instead, and may report its own progress as {text, done, total} to its second argument. `undo` gets the
+ * items that were changed.
  */
 async function changeEach(items, change, outcome, undo = null) {
   const changed = [];
   const failed = [];
   const total = membersOf(items).length;
   let reason;
-  const progress = setInterval(() => toast(`Working… ${count(changed.length)} of ${count(total)} done`),
-    PROGRESS_INTERVAL);
+  let current;
+  const progress = setInterval(() => showProgress(current.progress), PROGRESS_INTERVAL);
   for (const item of items) {
+    const step = { progress: total === 1 ? { text: `Working on ${describe([item])}…` }
+      : { text: `Working… ${count(changed.length)} of ${count(total)} done`, done: changed.length, total } };
+    current = step;
     try {
-      const result = await change(item);
+      const result = await change(item, (own) => Object.assign(step, { progress: own }));
       (Array.isArray(result) ? result : [item]).forEach((one) => changed.push(one));
     } catch (failure) {
       failed.push(item);
@@ -212,3 +229,7 @@ async function changeEach(items, change, outcome, undo = null) {
   { undo: undo && changed.length > 0 ? () => undo(changed) : null, stays: failed.length > 0 });
   announceChange();
 }
+
+/** Without a total, there is no bar. */
+const showProgress = ({ text, done, total }) => toast([text,
+  total && el('progress', { max: total, value: done, 'aria-label': 'Progress' })]);

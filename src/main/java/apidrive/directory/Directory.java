@@ -15,8 +15,10 @@ import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
@@ -260,7 +262,7 @@ public final class Directory {
 
     /**
      * Copies a version of a file, or a folder with the current versions of all files in it. The copies share the
-     * stored bytes. Throws BUSY if that exceeds the time limit of a request.
+     * stored bytes. A large folder takes {@linkplain FolderCopy several transactions}.
      *
      * @param version     number of the version; empty for the current one
      * @param to          the path of the copy; for a file it may also be the folder to copy it to
@@ -270,8 +272,25 @@ public final class Directory {
     public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Caller caller, Precondition condition,
             boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return TimeLimit.explainTimeout(() -> change(Action.COPY, from, caller,
-                change -> MoveOrCopy.copy(change, from, version, newPath, condition, isOverwrite)));
+        TimeLimit.explainTimeout(() -> change(Action.COPY, from, caller,
+                change -> MoveOrCopy.copy(change, from, version, newPath, condition, isOverwrite)))
+                .ifPresent(rest -> finishCopy(rest, caller));
+        return newPath;
+    }
+
+    /**
+     * Copies the rest of a folder, in as many transactions as that takes. Also throws PRECONDITION_FAILED if the
+     * source or the copy is moved or deleted meanwhile.
+     */
+    public void finishCopy(FolderCopy begun, Caller caller) {
+        try {
+            Optional<FolderCopy> rest = Optional.of(begun);
+            while (rest.isPresent()) {
+                rest = change(Action.COPY, begun.to(), caller, rest.get()::resume);
+            }
+        } catch (ProblemException | SqlFailure e) {
+            throw FolderCopy.interrupted(e);
+        }
     }
 
     public Instant now() {
@@ -280,7 +299,8 @@ public final class Directory {
 
     /**
      * Runs {@code work} in a transaction that locks the space. Checks the action last, so that only a caller with the
-     * necessary rights learns that the space is encrypted. Fails if the work exceeds {@link TimeLimit#OF_REQUEST}.
+     * necessary rights learns that the space is encrypted. Fails if the work exceeds {@link TimeLimit#OF_REQUEST},
+     * unless it moves, deletes or restores a private folder, whose size has no limit.
      */
     public <T> T change(Action action, FilePath path, Caller caller, Change.Work<T> work) {
         return transactions.change(action, path, caller, work);

@@ -2,7 +2,6 @@ package apidrive.directory;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -11,16 +10,11 @@ import java.util.Optional;
 
 import apidrive.common.name.FileName;
 import apidrive.common.sql.Sql;
-import apidrive.directory.PathLookup.Found;
-import apidrive.directory.ledger.Ledger;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
-/** Checks and copies folders with everything in them. The calling method owns the transaction. */
+/** Checks folders with everything in them. The calling method owns the transaction. */
 public final class FolderRows {
-    /** Maximum entries per folder copy, so that a small request cannot start a long transaction. */
-    private static final int MAX_COPIED = 10_000;
-
     /**
      * The statistics may not know a space yet. A join would then compare each entry with each other one, so these
      * statements look up each row by itself, in an order that only the right index has.
@@ -41,7 +35,6 @@ public final class FolderRows {
                        SELECT FROM directory.right_in_force AS granted
                         WHERE granted.space = ? AND granted.entry = below.entry AND subject = ANY (?) AND may_delete)
                  LIMIT 1) AS not_owned""";
-    private static final String COUNT = BELOW + "SELECT count(*) FROM (SELECT FROM below LIMIT ?) AS counted";
     /**
      * Finds an entry below a folder whose path would have too many names (true) or bytes (false). It visits only
      * folders, and reads the files of those that are so close to a limit that one name could exceed it.
@@ -62,34 +55,6 @@ public final class FolderRows {
                                      LIMIT 1) AS beyond
              WHERE names >= %1$s OR bytes + %3$s > %2$s
              LIMIT 1""".formatted(FilePath.MAX_NAMES, FilePath.MAX_BYTES, FileName.MAX_BYTES);
-    private static final String COPY = BELOW + """
-            ,
-            numbered AS MATERIALIZED (
-                SELECT below.*, nextval('directory.entry_entry_seq') AS number FROM below),
-            given AS (
-                SELECT ?::integer AS space, ?::bigint AS folder, ?::text AS key, ?::timestamptz AS now,
-                       ?::text AS uploader, ?::text AS owner),
-            entries AS (
-                INSERT INTO directory.entry (space, entry, parent, key, version, stored_at, created_at, is_explicit,
-                                            owner)
-                SELECT space, copy.number, coalesce(above.number, folder),
-                       CASE WHEN above.number IS NULL THEN given.key ELSE copy.key END,
-                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now, copy.is_explicit, owner
-                  FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
-            versions AS (
-                INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
-                                              mtime, executable, stored_at, modified_by, owner)
-                SELECT space, number, 1, current.*, now, ?::uuid, given.owner
-                  FROM given, numbered,
-                       LATERAL (SELECT content, media_type, headers, metadata,
-                                       COALESCE(mtime, extract(epoch FROM stored_at)::numeric), executable
-                                  FROM directory.version
-                                 WHERE space = given.space AND entry = numbered.entry AND version <= numbered.version
-                                 ORDER BY version DESC LIMIT 1) AS current)
-            INSERT INTO directory.right (space, entry, subject, is_recursive,
-                                        may_see, may_read, may_add, may_change, may_delete)
-            SELECT space, number, uploader, false, true, true, true, true, true
-              FROM given, numbered WHERE uploader IS NOT NULL""";
 
     private FolderRows() {
     }
@@ -127,29 +92,6 @@ public final class FolderRows {
                     + FilePath.MAX_NAMES + " names")
                     : FilePath.tooLong("the path of something in the folder would be too long", to.keys());
         }
-    }
-
-    /**
-     * Copies a folder into another, and returns the number of the copy. Throws FILE_EXISTS, TOO_LARGE and
-     * QUOTA_EXCEEDED.
-     */
-    static long copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
-        change.requireFree(folder, to);
-        if (queryLong(change.connection(), COUNT, source.space(), source.last(), source.space(), MAX_COPIED + 1)
-                > MAX_COPIED) {
-            throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
-                    + " files and folders must be copied in parts");
-        }
-        requirePathsFit(change.connection(), source.space(), source.last(), source.path(), to);
-        Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
-                folder.last(), to.key(), change.now(), caller.uploader(to), caller.ownerId(to),
-                caller.account().orElse(null));
-        // Other writers do not wait for a copy, so the source may have got a longer path since the first check.
-        long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key())
-                .orElseThrow(() -> PathLookup.notFound(source.path()));  // deleted meanwhile with its last S3 key
-        requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);
-        change.addUsed(Ledger.usedBy(change.connection(), folder.space(), copy));
-        return copy;
     }
 
     static int bytes(FilePath path) {

@@ -85,29 +85,26 @@ public final class MoveOrCopy {
         }
     }
 
-    /** Copies a file or folder, and returns the path of the copy. */
-    public static FilePath copy(Change change, FilePath from, Optional<Integer> version, FilePath newPath,
+    /** Copies a file, or begins to copy a folder. The calling method must finish the result after the commit. */
+    public static Optional<FolderCopy> copy(Change change, FilePath from, Optional<Integer> version, FilePath newPath,
             Precondition condition, boolean isOverwrite) throws SQLException {
         Found source = FileLookup.requireRead(change.connection(), from, change.caller());
         Found folder = change.destinationFolder(newPath);
-        EntryPath copy;
         if (from.isFolder()) {
             folder.require(Right.ADD);
-            long entry = FolderRows.copy(change, source, folder, newPath, change.caller());
-            copy = EntryPath.of(folder, newPath.key(), entry);
-        } else {
-            FileVersion current = FileLookup.current(change.connection(), source);  // once: the source is not locked
-            condition.require(Optional.of(current));
-            FileVersion copied = version.isEmpty() ? current
-                    : FileLookup.version(change.connection(), source, version, change.caller());
-            copy = new FileWrite(change, VersionDraft.of(copied)).to(change.lock(newPath), existing -> {
-                if (existing.isPresent()) {
-                    requireOverwrite(newPath, isOverwrite);
-                }
-            }).file();
+            return FolderCopy.begin(change, source, folder, newPath);
         }
+        FileVersion current = FileLookup.current(change.connection(), source);  // once: the source is not locked
+        condition.require(Optional.of(current));
+        FileVersion copied = version.isEmpty() ? current
+                : FileLookup.version(change.connection(), source, version, change.caller());
+        EntryPath copy = new FileWrite(change, VersionDraft.of(copied)).to(change.lock(newPath), existing -> {
+            if (existing.isPresent()) {
+                requireOverwrite(newPath, isOverwrite);
+            }
+        }).file();
         change.log(Event.of(Action.COPY, copy).from(EntryPath.of(source)));
-        return newPath;
+        return Optional.empty();
     }
 
     private static void requireOverwrite(FilePath path, boolean isOverwrite) {

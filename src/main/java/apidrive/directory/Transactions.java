@@ -27,8 +27,8 @@ import apidrive.directory.right.Right;
  * time limit, and the checks of the disk and the {@link Ledger}. Thread-safe.
  */
 public final class Transactions {
-    /** The time limit of each statement of a {@link #transfer}: enough for several million files. */
-    private static final Duration TRANSFER_STATEMENT = Duration.ofMinutes(10);
+    /** The time limit of each statement that reads or writes a whole folder: enough for several million files. */
+    private static final Duration FOLDER_STATEMENT = Duration.ofMinutes(10);
 
     /** What a transaction does that changes two spaces. */
     @FunctionalInterface
@@ -121,13 +121,16 @@ public final class Transactions {
     }
 
     private static <T> T run(Change change, FilePath path, Change.Work<T> work) throws SQLException {
-        return TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, same -> {
+        Database.Work<T> withTriggers = same -> {
             T result = work.on(change);
             if (path.isFolder()) {  // object lock has a trigger for each file
                 TimeLimit.runDeferredTriggers(same);
             }
             return result;
-        });
+        };
+        return change.isExclusive() && path.isFolder() && !path.isPublic()
+                ? TimeLimit.extend(change.connection(), FOLDER_STATEMENT, withTriggers)
+                : TimeLimit.run(change.connection(), TimeLimit.OF_REQUEST, withTriggers);
     }
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
@@ -141,7 +144,7 @@ public final class Transactions {
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
             Change target = begin(connection, true, to, caller, time);
-            TimeLimit.extend(connection, TRANSFER_STATEMENT, same -> {
+            TimeLimit.extend(connection, FOLDER_STATEMENT, same -> {
                 work.on(source, target);
                 return null;
             });

@@ -1,17 +1,16 @@
 package apidrive.drive;
 
-import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
 
 import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.FolderCopy;
 import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DeadProperties;
@@ -46,7 +45,6 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         return transfer(Optional.empty(), true);
     }
 
-    /** This takes many commits, so an outage after the first must not look like a refusal, which clients repeat. */
     private FilePath transfer(Optional<Integer> version, boolean isMove) throws IOException {
         Directory directory = services().directory();
         directory.requireSource(from, to, caller, condition, false);
@@ -59,15 +57,9 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
                 services().trash().addMoved(from, caller, condition);
             }
             return to;
-        } catch (ProblemException e) {
-            throw DIRECTORY_UNAVAILABLE.matches(e) ? interrupted(e) : e;
-        } catch (SqlFailure e) {
-            throw SqlFailure.isUnavailable(e) ? interrupted(e) : e;
+        } catch (ProblemException | SqlFailure e) {
+            throw FolderCopy.interrupted(e);
         }
-    }
-
-    private static ProblemException interrupted(RuntimeException cause) {
-        return Outage.unknownOutcome("the directory failed half-way, so some files may have been copied", cause);
     }
 
     /** Returns false if the folder existed. */

@@ -135,7 +135,11 @@ class SharedSpaceTest {
 
         long rows = directory.change(Action.COPY, path("a/"), EVE, change -> {
             for (int i = 0; i < 9; i++) {
-                MoveOrCopy.copy(change, path("a/"), Optional.empty(), path("a/" + i + "/"), Precondition.NONE, false);
+                Optional<FolderCopy> rest = MoveOrCopy.copy(change, path("a/"), Optional.empty(),
+                        path("a/" + i + "/"), Precondition.NONE, false);
+                while (rest.isPresent()) {
+                    rest = rest.get().resume(change);
+                }
             }
             return Sql.first(change.connection(), fetched, row -> row.getLong(1)).orElseThrow();
         });

@@ -68,4 +68,17 @@ public final class TestFiles {
     public static String chunked(String text) {
         return text + " ".repeat(InlineBytes.MAX_BYTES + 1 - text.length());
     }
+
+    /** Adds copies of the file with this id to its folder, by SQL. They have numbers as names, and use no quota. */
+    public static void multiply(TestDatabase directory, long file, int copies) {
+        directory.execute("""
+                WITH seed AS (SELECT * FROM directory.entry JOIN directory.version USING (space, entry, version)
+                               WHERE entry = %d),
+                added AS (
+                    INSERT INTO directory.entry (space, parent, key, version, stored_at)
+                    SELECT space, parent, generate_series(1, %d), 1, now() FROM seed RETURNING entry)
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
+                SELECT space, added.entry, 1, content, media_type, metadata, now() FROM seed, added"""
+                .formatted(file, copies));
+    }
 }

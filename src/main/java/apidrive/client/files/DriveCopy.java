@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -15,8 +14,6 @@ import apidrive.common.problem.Problem;
 
 /** Copies files and folders within the drive. No bytes pass through the client. */
 final class DriveCopy {
-    private static final Set<Problem> COPY_ENTRY_BY_ENTRY = Set.of(Problem.FILE_EXISTS, Problem.TOO_LARGE);
-
     private final DriveFiles files;
 
     DriveCopy(DriveFiles files) {
@@ -35,13 +32,13 @@ final class DriveCopy {
         return true;
     }
 
-    /** Copies a folder; entry by entry if the target exists or the folder is too large for one request. */
+    /** Copies a folder; entry by entry if the target exists. */
     void copyFolder(DrivePath source, DrivePath target, Progress progress) throws InterruptedException {
         if (files.space(source).equals(files.space(target)) && target.path().startsWith(source.path())) {
             throw new CommandFailure(ExitCode.FAILED, "a folder cannot be copied into itself");
         }
         ServerResponse answer = files.copy(source, target);
-        if (answer.problem().filter(COPY_ENTRY_BY_ENTRY::contains).isEmpty()) {
+        if (answer.problem().filter(Problem.FILE_EXISTS::equals).isEmpty()) {
             DriveFiles.requireSuccess(target, answer);
             return;
         }

@@ -12,6 +12,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
+import apidrive.directory.FolderCopy;
 import apidrive.directory.MoveOrCopy;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
@@ -27,7 +28,7 @@ import apidrive.directory.right.Right;
  * folder. A file that is replaced by a file gets a new version, and so keeps its history, shares and locks. Anything
  * else that is replaced goes to the trash.
  *
- * <p>Each method is one transaction, and throws like {@link Directory#move}.
+ * <p>Each method is one transaction, except a {@link FolderCopy}, and throws like {@link Directory#move}.
  *
  * @param to          the new path; a folder if {@code from} is one
  * @param replaced    the file or folder that has the new name now; if empty, the name must be free
@@ -71,10 +72,12 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
 
     /** Copies within a space. */
     public void copy() {
-        replace(change -> {
-            MoveOrCopy.copy(change, from, Optional.empty(), to, condition, isNewVersion());
+        directory.change(action(), to, caller, change -> {
+            removeReplaced(change);
+            Optional<FolderCopy> rest = MoveOrCopy.copy(change, from, Optional.empty(), to, condition, isNewVersion());
             DeadProperties.copy(change, from, to);
-        });
+            return rest;
+        }).ifPresent(rest -> directory.finishCopy(rest, caller));
     }
 
     /** Copies a folder without what it contains, to any space. */
@@ -98,10 +101,14 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
     }
 
     private void replace(Directory.Step step) {
-        directory.run(replaced.isPresent() ? Action.REPLACE : Action.TRANSFER, to, caller, change -> {
+        directory.run(action(), to, caller, change -> {
             removeReplaced(change);
             step.on(change);
         });
+    }
+
+    private Action action() {
+        return replaced.isPresent() ? Action.REPLACE : Action.TRANSFER;
     }
 
     /** Checks the condition on the destination, and moves it to the trash unless it gets a new version. */

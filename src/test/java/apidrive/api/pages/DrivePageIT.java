@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestFiles;
@@ -75,6 +78,30 @@ class DrivePageIT extends DrivePageFixture {
         assertThat(mara.read(FILES + "Work/Offers/roof%20(2).txt")).isEqualTo("tiles");
         browser.click("Undo");
         awaitNames("Offers", "roof (2).txt", "roof.txt", "roofs.txt");
+    }
+
+    @Test
+    void shows_how_many_files_of_a_large_folder_are_copied() throws SQLException {
+        open("Archive", "Scans/first", "Scans/last");
+        TestFiles.multiply(node.directory(), idOf("Archive/Scans/first"), 1_198);
+        browser.driver.navigate().refresh();
+
+        try (Connection other = node.directory().owner().getConnection()) {
+            other.setAutoCommit(false);
+            Sql.rows(other, """
+                    SELECT FROM directory.content JOIN directory.version USING (space, content)
+                     WHERE entry = ? FOR UPDATE OF content""", row -> row, idOf("Archive/Scans/last"));
+            act("Scans", "Copy");
+            browser.click("Copy here");
+
+            browser.awaitText("Copying “Scans”… 1,000 of 1,200 files");
+            browser.assertFitsAndIsAccessible("drive-copy-progress");
+        }
+        browser.awaitText("“Scans” copied");
+    }
+
+    private static long idOf(String file) {
+        return Long.parseLong(mara.get(FILES + file + "?info").one("Id"));
     }
 
     @Test

@@ -39,7 +39,8 @@ class InterleavedChangesTest extends RowsOnly {
     @Test
     void a_copy_does_not_find_a_folder_whose_last_key_was_just_deleted() {
         write("folder/key");
-        Directory copying = interruptedAfter("AS counted", () -> delete(directory, "folder/key", Optional.empty()));
+        Directory copying =
+                interruptedAfter("generate_series(1, ?)", () -> delete(directory, "folder/key", Optional.empty()));
 
         assertThatThrownBy(() -> copying.copy(path("ada/bucket/folder/"), Optional.empty(), path("ada/copy/"), ada,
                 NONE, false)).matches(FILE_NOT_FOUND::matches);

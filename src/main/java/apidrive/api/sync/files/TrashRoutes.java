@@ -2,7 +2,6 @@ package apidrive.api.sync.files;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +37,6 @@ import com.google.common.collect.Iterables;
 public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted) implements SyncRoutes {
     private static final String ROUTE = "/remote.php/dav/trashbin";
     private static final Pattern PATH = Pattern.compile("/trash(?:/(\\d{1,18})-([^/]+))?/*");
-    private static final int MAX_DELETED = 1_000;  // in one request: a few seconds
 
     @Override
     public Map<String, Route> routes() {
@@ -100,13 +98,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
     }
 
     private Answer empty(TreeRequest request) {
-        int count = 0;
-        for (Deleted item : all(request)) {
-            if (++count > MAX_DELETED) {
-                throw TOO_LARGE.because(MAX_DELETED + " items were deleted; empty the trash again for the others");
-            }
-            delete(request, item.item());
-        }
+        all(request).forEach(item -> delete(request, item.item()));
         return Answer.of(204);
     }
 
