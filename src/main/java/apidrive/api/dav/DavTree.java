@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
 import apidrive.directory.dav.Resource;
@@ -65,8 +66,22 @@ record DavTree(DavQueries queries, Caller caller) {
 
     /** Visits what a folder contains. Throws FILE_NOT_FOUND if the folder has disappeared. */
     void forEachChild(Resource folder, Resources.Visitor visitor) throws IOException {
+        forEachChild(folder, PageLimit.STREAMED, visitor);
+    }
+
+    /** Visits what a folder contains at any depth. Throws FILE_NOT_FOUND if a folder disappears while it is read. */
+    void forEachBelow(Resource folder, Resources.Visitor visitor) throws IOException {
+        forEachChild(folder, PageLimit.STREAMED_TREE, child -> {
+            visitor.visit(child);
+            if (child.path().isFolder()) {
+                forEachBelow(child, visitor);
+            }
+        });
+    }
+
+    private void forEachChild(Resource folder, PageLimit limit, Resources.Visitor visitor) throws IOException {
         if (!folder.equals(virtual(folder.path()))) {
-            queries.resources().forEachChild(folder, caller, visitor);
+            queries.resources().forEachChild(folder, caller, limit, visitor);
             return;
         }
         Set<Digest> seen = new HashSet<>();  // smaller than the paths, of which there may be thousands

@@ -71,9 +71,6 @@ final class Propfind {
         if (request.depth() == DavConstants.DEPTH_0 || !resource.path().isFolder()) {
             return xml.answer(207, xml.element("multistatus", response(resource)));
         }
-        if (request.depth() == DavConstants.DEPTH_INFINITY) {
-            return xml.error(403, "propfind-finite-depth");
-        }
         return Answer.of(207).with("Content-Type", Xml.MEDIA_TYPE)
                 .body(out -> AbortedResponseFilter.guard(request.http(), "WebDAV listing", () -> list(resource, out)));
     }
@@ -82,7 +79,11 @@ final class Propfind {
         Resources.Visitor writer = resource -> out.write(xml.write(response(resource)).getBytes(UTF_8));
         out.write((Xml.DECLARATION + "<D:multistatus xmlns:D=\"DAV:\">").getBytes(UTF_8));
         writer.visit(folder);
-        request.tree().forEachChild(folder, writer);
+        if (request.depth() == DavConstants.DEPTH_INFINITY) {
+            request.tree().forEachBelow(folder, writer);
+        } else {
+            request.tree().forEachChild(folder, writer);
+        }
         out.write("</D:multistatus>\n".getBytes(UTF_8));
     }
 

@@ -6,6 +6,8 @@ public record PageLimit(int items, int bytes) {
     public static final int ANSWER_BYTES = 1 << 20;
     /** For an answer that streams all pages. It is smaller, because each slow client keeps a page in memory. */
     public static final PageLimit STREAMED = new PageLimit(500, 256 << 10);
+    /** For an answer that streams a tree. It keeps a page in memory for each of up to 100 levels. */
+    public static final PageLimit STREAMED_TREE = new PageLimit(64, 16 << 10);
     /** The heap that each string in a list or map takes apart from its text. */
     public static final int STRING_BYTES = 60;
 

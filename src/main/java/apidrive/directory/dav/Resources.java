@@ -93,9 +93,9 @@ public final class Resources {
      * also if another folder has taken the path or the caller may no longer list it: a client would take the shorter
      * listing for deletions.
      */
-    public void forEachChild(Resource folder, Caller caller, Visitor visitor) throws IOException {
+    public void forEachChild(Resource folder, Caller caller, PageLimit limit, Visitor visitor) throws IOException {
         Iterable<Resource> children = Page.<Resource>stream(last ->
-                page(folder, caller, last.map(child -> child.path().key()).orElse("")))::iterator;
+                page(folder, caller, limit, last.map(child -> child.path().key()).orElse("")))::iterator;
         for (Resource child : children) {
             visitor.visit(child);
         }
@@ -130,7 +130,7 @@ public final class Resources {
         });
     }
 
-    private Page<Resource> page(Resource listed, Caller caller, String after) {
+    private Page<Resource> page(Resource listed, Caller caller, PageLimit limit, String after) {
         FilePath folder = listed.path();
         return database.inSnapshot(connection -> {
             PathState state = PathState.find(connection, folder, caller);
@@ -147,7 +147,7 @@ public final class Resources {
                     row -> Digest.ofBytes(row.getBytes(1)), folder.toString(), found.space(), folder.toString()));
             Array subjects = found.inherited().equals(Rights.ALL) ? connection.createArrayOf("text", new String[0])
                     : caller.subjects(connection);
-            PageBuilder<Resource> page = new PageBuilder<>(PageLimit.STREAMED, Resource::textBytes);
+            PageBuilder<Resource> page = new PageBuilder<>(limit, Resource::textBytes);
             return page.read(connection, CHILDREN, row -> {
                 FilePath path = folder.child(row.getString(1));
                 boolean isLocked = !locked.isEmpty()

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.dav.Resource;
@@ -124,9 +125,23 @@ public final class PersonalTree {
      * DIRECTORY_UNAVAILABLE at the end if the directory was restored since the first call of {@link #dataFingerprint}.
      */
     public void forEachChild(TreeEntry folder, Visitor visitor) throws IOException {
+        forEachChild(folder, PageLimit.STREAMED, visitor);
+    }
+
+    /** Visits all that a folder contains at any depth, or throws like {@link #forEachChild(TreeEntry, Visitor)}. */
+    public void forEachBelow(TreeEntry folder, Visitor visitor) throws IOException {
+        forEachChild(folder, PageLimit.STREAMED_TREE, child -> {
+            visitor.visit(child);
+            if (child.isFolder()) {
+                forEachBelow(child, visitor);
+            }
+        });
+    }
+
+    private void forEachChild(TreeEntry folder, PageLimit limit, Visitor visitor) throws IOException {
         boolean isWholeTree = layout.isWholeTree(folder.path());
         if (!isWholeTree || !layout.mounts().own().isEncrypted()) {
-            resources.forEachChild(folder.resource(), caller, child -> visitor.visit(
+            resources.forEachChild(folder.resource(), caller, limit, child -> visitor.visit(
                     new TreeEntry(folder.path() + TreeLayout.keyOf(child), child, folder.kind(), false)));
         }
         if (isWholeTree) {

@@ -34,6 +34,7 @@ import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -339,14 +340,31 @@ class DavTest {
     }
 
     @Test
-    void lists_a_large_folder_completely_but_never_a_whole_tree() {
+    void lists_a_large_folder_completely() {
         node.database().execute("""
                 INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, number || '/', now() FROM directory.entry, generate_series(1, 1999) AS number
                  WHERE key = '%s'""".formatted(name));
 
         assertThat(list(ada, folder)).hasSize(2_000).doesNotHaveDuplicates();
-        assertThat(propfind(ada, folder, "infinity", "").text()).contains("propfind-finite-depth");
+    }
+
+    @Test
+    void depth_infinity_lists_a_whole_tree_but_only_what_the_caller_may_see() {
+        TestClient finn = davClient(invite(admin, "finn"));
+        Stream.of("shared/deep/b.txt", "shared/c.txt", "z.txt")
+                .forEach(path -> browser.put(TestFiles.FILES + folder + path, "x").is(201));
+        TestFiles.share(browser, folder + "shared/", "With", "finn", "Rights", List.of("read"));
+
+        assertThat(tree(ada, folder))
+                .containsExactly("", "a.txt", "shared/", "shared/c.txt", "shared/deep/", "shared/deep/b.txt", "z.txt");
+        assertThat(tree(finn, folder))
+                .containsExactly("", "shared/", "shared/c.txt", "shared/deep/", "shared/deep/b.txt");
+    }
+
+    private static List<String> tree(TestClient client, String top) {
+        return texts(propfind(client, top, "infinity", "<getetag/>"), "href").stream()
+                .map(href -> href.substring(("/dav/" + top).length())).toList();
     }
 
     @Test

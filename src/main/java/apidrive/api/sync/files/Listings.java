@@ -22,14 +22,20 @@ public record Listings(List<PropertySource> sources) {
     /** Answers a PROPFIND of a path in the tree. Throws FILE_NOT_FOUND. */
     Answer propfind(TreeRequest request, String path) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
-        boolean wantsChildren = Multistatus.wantsChildren(request.http());
+        boolean wantsTree = "infinity".equalsIgnoreCase(request.http().getHeader("Depth"));
+        boolean wantsChildren = wantsTree || Multistatus.wantsChildren(request.http());
         TreeEntry entry = request.tree().get(path);
         Function<TreeEntry, String> writer = writer(request, wanted);
         String first = writer.apply(entry);
         return !wantsChildren || !entry.isFolder() ? Multistatus.answer(first)
                 : Multistatus.answer(request.http(), output -> {
                     output.add(first);
-                    request.tree().forEachChild(entry, child -> output.add(writer.apply(child)));
+                    PersonalTree.Visitor visitor = child -> output.add(writer.apply(child));
+                    if (wantsTree) {
+                        request.tree().forEachBelow(entry, visitor);
+                    } else {
+                        request.tree().forEachChild(entry, visitor);
+                    }
                 });
     }
 

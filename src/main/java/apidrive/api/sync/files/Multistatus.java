@@ -86,7 +86,7 @@ public final class Multistatus {
         return new Multistatus(new Xml().read(http, "propfind").flatMap(body -> Xml.child(body, "prop")));
     }
 
-    /** Whether a PROPFIND also asks for what a folder contains. No app asks for more than one level. */
+    /** Whether a PROPFIND also asks for what a folder contains. Throws FORBIDDEN unless Depth is 0 or 1. */
     public static boolean wantsChildren(HttpServletRequest http) {
         String depth = Objects.requireNonNullElse(http.getHeader("Depth"), "1");
         if (!depth.matches("[01]")) {

@@ -1,9 +1,11 @@
 package apidrive.api.sync.files;
 
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.http.FileUrl.encoded;
 import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
@@ -51,6 +53,31 @@ class TreeRoutesTest extends TwoPeople {
         assertThat(ada.move("a.txt", teamFolder + "b.txt")).isEqualTo(201);
         assertThat(bob.list(teamFolder, "oc:id")).containsOnly(entry("b.txt", id));
         assertThat(bob.browser().read(FILES + team + "/b.txt?version=1")).isEqualTo("one");
+    }
+
+    @Test
+    void depth_infinity_lists_own_files_groups_and_shares() {
+        write(bob, "own/deep/a");
+        write(bob, teamFolder + "plans/b");
+        write(ada, "shared/deep/c");
+        write(ada, "secret");
+        shareWithBob("shared/");
+        String share = "shared" + fromAda + "/";
+
+        assertThat(paths(bob, bob.propfind(bob.base(), "infinity", TAG))).containsExactlyInAnyOrder("", "own/",
+                "own/deep/", "own/deep/a", teamFolder, teamFolder + "plans/", teamFolder + "plans/b", share,
+                share + "deep/", share + "deep/c");
+    }
+
+    @Test
+    void the_listing_of_a_tree_fails_if_a_folder_in_it_is_moved() {
+        write(ada, "top/inner/a");
+        Database database = new Database(node.directory().runner());
+        PersonalTree tree = new PersonalTree(database, new Caller(ada.name(), "127.0.0.1/32", false,
+                Optional.of(new Accounts(database).get(ada.name()).id()), Optional.empty(), List.of()));
+
+        assertThatThrownBy(() -> tree.forEachBelow(tree.get("top/"), entry -> ada.move(entry.path(), "moved/")))
+                .matches(FILE_NOT_FOUND::matches);
     }
 
     @Test
