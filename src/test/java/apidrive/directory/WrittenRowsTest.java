@@ -107,8 +107,8 @@ class WrittenRowsTest {
     @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"account 00000000-0000-0000-0000-000000000001", "everybody", "address 192.0.2.1/32"})
-    void a_space_gives_one_recipient_at_most_a_thousand_shares(String subject) {
-        addShares(1_000, subject);
+    void a_space_gives_one_recipient_at_most_5000_shares(String subject) {
+        addShares(5_000, subject);
         Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
         Rights see = new Rights(Set.of(Right.SEE));
 
@@ -118,7 +118,7 @@ class WrittenRowsTest {
 
     @Test
     void hifadhi_may_have_more_public_files_and_they_open_no_log() {
-        addShares(1_001, "everybody");
+        addShares(5_001, "everybody");
         database.execute("UPDATE directory.space SET name = 'hifadhi' WHERE name = 'ada'");
         int space = (int) database.number("SELECT space FROM directory.space WHERE name = 'hifadhi'");
         Caller guest = new Caller("everybody", "192.0.2.1/32", false, Optional.empty(), Optional.empty(), List.of());

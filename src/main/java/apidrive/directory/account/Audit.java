@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * The append-only table of sign-ins, account changes, and administrators' actions. Thread-safe.
  *
  * <p>Rows stay for a year. The actions of administrators always get a row. Apart from those, an actor gets 200 rows a
- * day each for sign-ins, refused sign-ins and changes; further ones go to the node's log. Refusing them was rejected:
- * an intruder could then keep the owner from signing in, or from revoking a token. The first 20 of each action always
- * get a row, so that a flood of one action hides no other.
+ * day each for sign-ins and refused sign-ins, and 5,000 for changes; further ones go to the node's log. Refusing them
+ * was rejected: an intruder could then keep the owner from signing in, or from revoking a token. The first 20 of each
+ * action always get a row, so that a flood of one action hides no other.
  */
 public final class Audit {
     /** The outcome of a successful action. */
@@ -35,8 +35,9 @@ public final class Audit {
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
-    private static final int MAX_PER_DAY = 200;
-    private static final int MIN_PER_ACTION = 20;  // rows a day, also beyond MAX_PER_DAY
+    private static final int MAX_PER_DAY = 200;  // of each kind that a stranger can cause
+    private static final int MAX_CHANGES_PER_DAY = 5_000;  // a manager's script may fill a large group
+    private static final int MIN_PER_ACTION = 20;  // rows a day, also beyond these limits
     private static final String LAST_OF_DAY = " (further actions of this kind are only in the servers' logs)";
     /** Counts nothing for the changes of an administrator. */
     private static final String ROWS_LEFT = """
@@ -180,9 +181,10 @@ public final class Audit {
     private static long rowsLeft(Connection connection, Actor actor, String action, String outcome)
             throws SQLException {
         boolean isSignIn = action.startsWith("sign-");
-        return Sql.first(connection, ROWS_LEFT, row -> row.getLong(1), MAX_PER_DAY, MIN_PER_ACTION, action,
-                actor.name(), outcome, isSignIn, isSignIn || actor.isAnonymous(), actor.account().orElse(null))
-                .orElseThrow();
+        boolean isOpenToStrangers = isSignIn || actor.isAnonymous();
+        return Sql.first(connection, ROWS_LEFT, row -> row.getLong(1),
+                isOpenToStrangers ? MAX_PER_DAY : MAX_CHANGES_PER_DAY, MIN_PER_ACTION, action, actor.name(), outcome,
+                isSignIn, isOpenToStrangers, actor.account().orElse(null)).orElseThrow();
     }
 
     private static String line(Actor actor, String action, String subject, String outcome) {

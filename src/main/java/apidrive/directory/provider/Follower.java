@@ -29,7 +29,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     /** The actor in the audit log. No account can have this name. */
     static final String ACTOR = "single sign-on";
     /** Rows of {@code provider_group} for each provider. */
-    static final int MAX_GROUPS = 2_000;
+    static final int MAX_GROUPS = 10_000;
     private static final int MAX_WAITING = 1_000;  // people who never had an account; the oldest make room
     private static final int MAX_LINKS = 100_000;  // as many as registration allows
 

@@ -49,7 +49,7 @@ public final class ProviderGroups {
         this.database = database;
     }
 
-    /** Returns the groups that are mapped or ignored, then the largest of the others; at most 4,000. */
+    /** Returns the groups that are mapped or ignored, then the largest of the others; at most 20,000. */
     public List<Mapping> list(ProviderKind kind) {
         return database.rows(LIST, row -> new Mapping(row.getString(1), Optional.ofNullable(row.getString(2)),
                 row.getLong(3), row.getBoolean(4)), kind.text(), kind.text(), 2 * Follower.MAX_GROUPS);
@@ -58,7 +58,7 @@ public final class ProviderGroups {
     /**
      * Makes the members of a provider's group members of a group of the drive, which it creates if needed; or of none.
      * Linked accounts follow at once. The actor must have a session. Throws NOT_FOUND, MALFORMED, and FORBIDDEN beyond
-     * 2,000 groups.
+     * 10,000 groups.
      */
     public void map(ProviderKind kind, String name, Optional<String> group, Audit.Actor actor) {
         if (!Person.isText(name, Person.MAX_TEXT)) {

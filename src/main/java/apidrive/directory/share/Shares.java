@@ -51,7 +51,7 @@ public final class Shares {
     public static final PageLimit PAGE = PageLimit.ofAnswer(1_000);
 
     /** From one space to one account, group or address. A recipient's search, feed and WebDAV visit each share. */
-    private static final int MAX_PER_RECIPIENT = 1_000;
+    private static final int MAX_PER_RECIPIENT = 5_000;
     private static final String TOO_MANY = """
             SELECT FROM directory.share WHERE subject = ANY (?) AND space = ? AND subject <> 'bucket' AND %s
              GROUP BY subject HAVING count(*) > ?""".formatted(Subjects.HAS_SHARE_LIMIT);

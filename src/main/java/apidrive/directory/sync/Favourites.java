@@ -30,7 +30,7 @@ import com.google.common.collect.Lists;
  */
 public final class Favourites {
     /** For one account. A listing reads them all. */
-    public static final int MAX_COUNT = 1_000;
+    public static final int MAX_COUNT = 5_000;
 
     /** Limits the heap that a page takes, because each file comes with its metadata. */
     private static final int PAGE_ITEMS = 100;

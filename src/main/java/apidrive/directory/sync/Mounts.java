@@ -30,7 +30,7 @@ import com.google.common.hash.Hashing;
 /** The spaces and shares of one person, as they were at one moment. Not thread-safe. */
 final class Mounts {
     /** Twice what one space can give to one person. Later shares are left out, so they cannot displace any. */
-    static final int MAX_SHARES = 2_000;
+    static final int MAX_SHARES = 10_000;
     private static final int MAX_NAMES = 5;  // that one mount tries
     private static final String FIND = "SELECT * FROM directory.find_mounts(?::uuid, ?::uuid, ?::uuid, ?)";
     private static final String TAKEN = """

@@ -65,7 +65,8 @@ class AccountRowsTest {
     }
 
     @Test
-    void an_account_gets_200_audit_rows_a_day_of_each_kind() {
+    void an_account_gets_audit_rows_for_200_sign_ins_and_5000_changes_a_day() {
+        addAuditRows("add-member", 4_800);
         runner.run(connection -> {
             for (int i = 0; i < 205; i++) {
                 Audit.recordSuccess(connection, asAda, "sign-in", "by password");
@@ -75,7 +76,7 @@ class AccountRowsTest {
             }
         });
 
-        assertThat(database.number(AUDITED + " WHERE actor = 'ada'")).isEqualTo(3 * 200);
+        assertThat(database.number(AUDITED + " WHERE actor = 'ada'")).isEqualTo(2 * 200 + 5_000);
         assertThat(database.number(AUDITED + " WHERE subject LIKE '%further actions%'")).isEqualTo(3);
         assertThat(database.number(AUDITED + " WHERE action = 'set-limit'")).isEqualTo(205);
     }
@@ -121,15 +122,16 @@ class AccountRowsTest {
 
     @Test
     void a_flood_of_one_action_hides_no_other() {
+        addAuditRows("change-application", 5_000);
         runner.run(connection -> {
-            for (int i = 0; i < 230; i++) {
-                Audit.recordSuccess(connection, asAda, i < 200 ? "change-application" : "create-token", "laptop");
+            for (int i = 0; i < 30; i++) {
+                Audit.recordSuccess(connection, asAda, "create-token", "laptop");
             }
             Audit.recordSuccess(connection, asAda, "change-email", "ada");
         });
 
         assertThat(database.texts("SELECT action || ' ' || count(*) FROM directory.audit GROUP BY action"))
-                .contains("change-application 200", "create-token 20", "change-email 1");
+                .contains("create-token 20", "change-email 1");
     }
 
     @Test
@@ -233,5 +235,11 @@ class AccountRowsTest {
 
     private static Accounts.Draft person(String name) {
         return Accounts.Draft.person(name, Optional.empty(), Optional.empty());
+    }
+
+    private void addAuditRows(String action, int count) {
+        database.update("""
+                INSERT INTO directory.audit (actor, action, subject, outcome)
+                SELECT 'ada', ?, 'subject', 'done' FROM generate_series(1, ?)""", action, count);
     }
 }

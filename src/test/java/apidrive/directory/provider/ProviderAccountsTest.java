@@ -127,7 +127,7 @@ class ProviderAccountsTest {
                 accounts.create(Accounts.Draft.person("ada", Optional.empty(), Optional.empty()), root), "192.0.2.1");
         database.execute("""
                 INSERT INTO directory.audit (actor, action, subject, outcome)
-                SELECT 'ada', 'delete-account', 'group', 'done' FROM generate_series(1, 200)""");
+                SELECT 'ada', 'delete-account', 'group', 'done' FROM generate_series(1, 5000)""");
 
         accounts.delete("ada", thief);
 
