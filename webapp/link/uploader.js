@@ -3,7 +3,7 @@
 import { el } from '../shared/dom.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
 import { FileUpload } from '../shared/transfer/file-upload.js';
-import { bytes, sentence } from '../shared/format.js';
+import { bytes, count, plural, sentence } from '../shared/format.js';
 import { button, field } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';
 import { pathWarning } from '../shared/names.js';
@@ -11,6 +11,7 @@ import { Row } from '../shared/transfer/row.js';
 import { loadSession, mayUpload } from '../shared/session.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
+const MAX_ROWS = 100; // of waiting files, and of added ones; thousands would freeze the page
 const EXISTS = 412;
 const MESSAGES = {
   401: 'The password is needed again. Reload the page.',
@@ -19,7 +20,7 @@ const MESSAGES = {
   507: 'There is not enough room for this file.',
 };
 
-const lists = new Map(); // the rows of uploads, by the URL of their folder
+const lists = new Map(); // by the URL of a folder: its elements, and the number and the last rows of added files
 const receivers = new WeakMap(); // upload handlers, by the file input of their folder
 const mayResume = loadSession().then(mayUpload, () => false);
 let sender = null; // the field with the name of the person, once a page asks for it
@@ -47,13 +48,15 @@ const hasSender = () => sender?.control.reportValidity() ?? true;
  * `url` is a file, an upload replaces it once the user confirms.
  */
 export function uploader(url, rights, label, onAdded) {
-  const list = lists.get(url) ?? el('ul', { class: 'rows', id: 'upload-rows' });
+  const list = lists.get(url) ?? { rows: el('ul', { class: 'rows', id: 'upload-rows' }),
+    summary: el('p', { class: 'soft', hidden: true }), done: 0, added: [] };
   const isFolder = url.endsWith('/');
   const receive = (files) => {
-    const uploads = files.map(({ path, file }) => ({ file, path: isFolder ? path : '', url, rights, onAdded,
-      row: new Row(path, file?.size) }));
-    list.prepend(...uploads.map(({ row }) => row.root));
+    const uploads = files.map(({ path, file }, index) => ({ file, name: path, path: isFolder ? path : '', url, rights,
+      onAdded, list, row: index < MAX_ROWS || !file ? new Row(path, file?.size) : null }));
+    list.rows.prepend(...uploads.filter(({ row }) => row).map(({ row }) => row.root));
     uploads.forEach((upload) => (upload.file ? enqueue(upload) : upload.row.end('failed', UNREADABLE)));
+    advance();
   };
   const input = fileInput({ id: 'share-input', multiple: isFolder }, receive);
   const folderInput = fileInput({ id: 'folder-input', webkitdirectory: true }, receive);
@@ -62,19 +65,19 @@ export function uploader(url, rights, label, onAdded) {
   return {
     chooser: [button(label, () => hasSender() && input.click(), rights.includes('read') ? '' : 'primary'), input,
       ...isFolder ? [button('Add a folder', () => hasSender() && folderInput.click()), folderInput] : []],
-    uploads: el('section', { class: 'added' }, el('h2', {}, 'Added by you'), list),
+    uploads: el('section', { class: 'added' }, el('h2', {}, 'Added by you'), list.summary, list.rows),
   };
 }
 
+/** A file without a row gets one when it starts. */
 function enqueue(upload) {
-  upload.row.show('queued', `${bytes(upload.file.size)} · in the queue`);
-  upload.row.actions({ label: 'Cancel', icon: 'remove', act: () => {
+  upload.row?.show('queued', `${bytes(upload.file.size)} · in the queue`);
+  upload.row?.actions({ label: 'Cancel', icon: 'remove', act: () => {
     queue = queue.filter((other) => other !== upload);
     upload.transfer?.cancel();
     upload.row.remove();
   } });
   queue.push(upload);
-  advance();
 }
 
 async function advance() {
@@ -85,6 +88,10 @@ async function advance() {
 }
 
 async function start(upload, isResumable) {
+  if (!upload.row) {
+    upload.row = new Row(upload.name, upload.file.size);
+    upload.list.rows.prepend(upload.row.root);
+  }
   const { url, keepsBoth, row } = upload;
   running++;
   upload.transfer = new FileUpload(upload,
@@ -94,20 +101,36 @@ async function start(upload, isResumable) {
   await upload.transfer.run().then(() => finish(upload),
     (failure) => failure instanceof Cancelled || fail(upload, failure));
   running--;
+  summarize(upload.list);
   advance();
 }
 
-function finish({ file, path, transfer, row, onAdded }) {
+function finish({ file, path, transfer, row, onAdded, list }) {
   const outcome = transfer.path === path ? 'Added' : `Added as “${transfer.path}”`;
   row.end('done', `${outcome} · ${bytes(file.size)}`);
   row.warn(pathWarning(path));
   row.actions();
+  list.done++;
+  list.added.push(row);
+  if (list.added.length > MAX_ROWS) {
+    list.added.shift().remove();
+  }
   onAdded?.();
+}
+
+/** Counts the files if there are more than the list shows. */
+function summarize({ summary, done }) {
+  const waiting = queue.length + running;
+  summary.hidden = done + waiting <= MAX_ROWS;
+  summary.textContent = `${plural(done, 'file')} added${waiting > 0 ? ` · ${count(waiting)} to go` : ''}`;
 }
 
 function fail(upload, { status, message }) {
   const { path, rights, row, transfer } = upload;
-  const again = (label, changes) => ({ label, act: () => enqueue({ ...upload, ...changes }) });
+  const again = (label, changes) => ({ label, act: () => {
+    enqueue({ ...upload, ...changes });
+    advance();
+  } });
   const choices = status !== EXISTS ? [again('Try again')] : [
     path !== '' && again('Keep both', { keepsBoth: true, tag: undefined }),
     rights.includes('change') && again('Replace', { tag: transfer.other?.ETag })];

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -98,6 +99,24 @@ class DrivePageIT extends DrivePageFixture {
             browser.assertFitsAndIsAccessible("drive-copy-progress");
         }
         browser.awaitText("“Scans” copied");
+    }
+
+    @Test
+    void the_page_of_a_link_adds_more_files_than_it_lists() throws IOException {
+        mara.write(FILES + "Inbox/", "");
+        Path[] files = new Path[110];
+        for (int number = 0; number < files.length; number++) {
+            files[number] = Files.writeString(folder.resolve("scan " + number + ".txt"), "x");
+        }
+        browser.open(node.uri(TestFiles.createLink(mara, "mara/Inbox/", "Rights", List.of("add"))));
+        browser.awaitText("Choose files");
+
+        browser.choose("#share-input", files);
+
+        browser.awaitText("110 files added");
+        assertThat(browser.driver.findElements(By.cssSelector("#upload-rows li"))).hasSize(100);
+        assertThat(mara.get(FILES + "Inbox/?info").one("Files")).isEqualTo("110");
+        browser.assertFitsAndIsAccessible("link-many-files");
     }
 
     private static long idOf(String file) {
