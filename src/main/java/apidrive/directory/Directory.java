@@ -309,7 +309,7 @@ public final class Directory {
     /**
      * Runs a {@link #change} of at most 64 paths in one space, whose work calls {@link Change#lock} for each. Where it
      * can, it {@linkplain SharedTransactions shares its transaction}, so {@code work} may run on another thread.
-     * Changes of public spaces never do: strangers there could delay each other.
+     * Changes of public spaces never do, because each checks the limits of its owner.
      */
     public <T> T changeFiles(Action action, List<FilePath> paths, Caller caller, Change.Work<T> work) {
         return transactions.changeFiles(action, paths, caller, work);

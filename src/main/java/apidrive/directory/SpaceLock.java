@@ -44,18 +44,10 @@ final class SpaceLock {
         Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED), row -> row, key(space));
     }
 
-    /**
-     * Acquires the lock for an action. The exclusive changes and folder copies of one address first wait for
-     * each other. So another writer waits for one of them, and not for all that the address has sent. Each
-     * further statement of the transaction may take {@link TimeLimit#OF_REQUEST}.
-     */
-    static void acquire(Connection connection, Action action, FilePath path, String address, boolean isExclusive)
-            throws SQLException {
-        if (isExclusive || action == Action.COPY && path.isFolder()) {
-            acquireInTurn(connection, path.space(), address, isExclusive ? EXCLUSIVE : SHARED);
-        } else {
-            Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, key(path.space()), timeout());
-        }
+    /** Acquires the lock for a request. Each further statement may take {@link TimeLimit#OF_REQUEST}. */
+    static void acquireForRequest(Connection connection, String space, boolean isExclusive) throws SQLException {
+        Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED) + SHORT_STATEMENTS, row -> row, key(space),
+                timeout());
     }
 
     /**
@@ -67,18 +59,18 @@ final class SpaceLock {
     }
 
     /**
-     * Acquires the exclusive locks of two spaces like those of an action. If the second stays taken, releases the
+     * Acquires the exclusive locks of two spaces for a request. If the second stays taken, releases the
      * first and begins with the second, so that a busy space does not stop the other. Fails with the state
      * LOCK_NOT_AVAILABLE if both are busy again and again.
      */
-    static void acquireBoth(Connection connection, String one, String other, String address) throws SQLException {
+    static void acquireBoth(Connection connection, String one, String other) throws SQLException {
         List<String> spaces = Stream.of(one, other).sorted().toList();
         Savepoint start = connection.setSavepoint();
         for (int attempt = 0; ; attempt++) {
-            acquireInTurn(connection, spaces.get(attempt % 2), address, EXCLUSIVE);
+            acquireForRequest(connection, spaces.get(attempt % 2), true);
             String usualTimeout = Sql.first(connection, LIMIT_SECOND_WAIT, row -> row.getString(1)).orElseThrow();
             try {
-                acquireInTurn(connection, spaces.get(1 - attempt % 2), address, EXCLUSIVE);
+                acquireForRequest(connection, spaces.get(1 - attempt % 2), true);
                 Sql.run(connection, SET_LOCK_TIMEOUT, usualTimeout);
                 connection.releaseSavepoint(start);
                 return;
@@ -89,12 +81,6 @@ final class SpaceLock {
                 connection.rollback(start);
             }
         }
-    }
-
-    private static void acquireInTurn(Connection connection, String space, String address, String lock)
-            throws SQLException {
-        Sql.rows(connection, SELECT + EXCLUSIVE + ", " + lock + SHORT_STATEMENTS, row -> row,
-                key(address + " " + space), key(space), timeout());
     }
 
     private static long timeout() {

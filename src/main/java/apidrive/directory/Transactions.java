@@ -103,7 +103,7 @@ public final class Transactions {
         return inTransaction(connection -> {
             boolean isExclusive = attempts.incrementAndGet() >= Database.ATTEMPTS || action.isExclusive(path);
             try {
-                SpaceLock.acquire(connection, action, path, caller.client(), isExclusive);
+                SpaceLock.acquireForRequest(connection, path.space(), isExclusive);
                 ChangeTime time = ChangeTime.start(clock, restoreWindow);
                 Change change = early.isEmpty() ? begin(connection, isExclusive, path, caller, time)
                         : begin(connection, isExclusive, early, time);
@@ -140,7 +140,7 @@ public final class Transactions {
             return null;
         });
         TimeLimit.explainTimeout(() -> inTransaction(connection -> {
-            SpaceLock.acquireBoth(connection, from.space(), to.space(), caller.client());
+            SpaceLock.acquireBoth(connection, from.space(), to.space());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
             Change target = begin(connection, true, to, caller, time);
