@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.Lock;
 import apidrive.directory.Precondition;
 import apidrive.directory.RowsOnly;
@@ -38,7 +39,7 @@ class ResourcesTest extends RowsOnly {
         move(ada, "ada/folder/", "ada/renamed/");
         put(ada, "ada/folder/other", 1);
 
-        assertThatException().isThrownBy(() -> resources.forEachChild(folder, ada, child -> { }))
+        assertThatException().isThrownBy(() -> resources.forEachChild(folder, ada, PageLimit.STREAMED, child -> { }))
                 .matches(FILE_NOT_FOUND::matches);
     }
 }
