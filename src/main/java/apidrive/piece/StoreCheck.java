@@ -56,7 +56,7 @@ final class StoreCheck implements ParallelJob.Task {
             if (store.failure().isPresent()) {
                 LOG.info("a store answers again store={}", id);
             }
-            if (store.failure().isPresent() || !usage.equals(store.usage())) {
+            if (store.failure().isPresent() || !usage.isCloseTo(store.usage())) {
                 states.markHealthy(id, usage);
             }
         } catch (ProblemException e) {
