@@ -21,6 +21,7 @@ import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Activity;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
@@ -50,7 +51,8 @@ final class DirectoryModule implements AutoCloseable {
     private DirectoryPages pages;
 
     /** {@code database} is the node's own. */
-    DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectoryLocation location) {
+    DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectoryLocation location,
+            Activity activity) {
         NodeId self = new PeerTable(database).own().key().id();
         this.keys = keys;
         this.masterKey = keys.master().orElseGet(() -> new MasterKey(Secret.random().getBytes(UTF_8)));
@@ -60,9 +62,9 @@ final class DirectoryModule implements AutoCloseable {
         this.finder = new DirectoryFinder(location, known, new LocalDumps(database), masterKey,
                 NodeKeys.startsDrive(config));
         this.connection = new DirectoryConnection(finder, new DirectoryCheck(finder, self, known, masterKey),
-                new DamageWatch(cause -> pages.recordDamage(cause)));
+                new DamageWatch(cause -> pages.recordDamage(cause)), activity);
         this.scan = new PageScanJob(config.data(), System::nanoTime);
-        this.jobLock = new JobLock(connection, self);
+        this.jobLock = new JobLock(connection, self, activity);
     }
 
     /** Whether this node has the master key. A storage node has not, and never uses the directory. */

@@ -32,6 +32,7 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.gate.Admission;
 import apidrive.common.gate.GateLimits;
+import apidrive.common.job.Activity;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.DatabaseClock;
@@ -125,7 +126,7 @@ public final class Node implements AutoCloseable {
         this.context = NodeContext.create(config, nodeDatabase, schema.database());
         this.chunks = new ChunkModule(context);
         this.traffic = ClientTraffic.create(context);
-        this.jobs = new JobRunner(context.clock());
+        this.jobs = new JobRunner(context.clock(), context.activity());
         NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
         this.network = new MembershipModule(context, version, () -> loadReport(load));
         context.directory().connect(network.membership(), network.client());
@@ -172,6 +173,10 @@ public final class Node implements AutoCloseable {
     /** The node's time, which it takes from its database. */
     DatabaseClock clock() {
         return context.clock();
+    }
+
+    Activity activity() {
+        return context.activity();
     }
 
     /** The JAX-RS resources and providers. */
@@ -252,6 +257,8 @@ public final class Node implements AutoCloseable {
             signOn.start(jobs);
             backup.start(jobs, access.mailer());
             admin.startWithDirectory();
+            jobs.start(new ChangeWatchJob(context.activity(), context.database(), context.directoryDatabase(),
+                    this::mayBeIdle));
         }
         health.start(jobs);
         registerMetrics(config);
@@ -265,6 +272,12 @@ public final class Node implements AutoCloseable {
         }
         LOG.info("node started version={} url={} role={} slots={} lifetime={}", version, config.url(),
                 isFullNode ? "full" : "storage", config.chunks().slots(), config.chunks().lifetime());
+    }
+
+    /** Peers can bring work that changes no row here, so only a lone node becomes idle. */
+    private boolean mayBeIdle() {
+        return context.directory().connection().isUp() && network.view().reachable().isEmpty()
+                && network.view().unreachable().isEmpty();
     }
 
     private Readiness createReadiness() {
@@ -345,6 +358,7 @@ public final class Node implements AutoCloseable {
         if (!context.directory().isFullNode()) {
             all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), traffic.metrics()));
         }
+        all.add(new ChangeWatchFilter(context.activity()));
         all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));
         all.add(new AccessCheckFilter(owners.accessChecks(), context.directoryDatabase()));
         all.add(protocols);

@@ -9,6 +9,7 @@ import apidrive.cluster.release.PostgresDirectoryEpochs;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.health.HealthChecks;
 import apidrive.common.health.Topic;
+import apidrive.common.job.Activity;
 import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
@@ -30,18 +31,20 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * @param leaseClock        the node's running time, in which leases expire
  */
 record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
-        Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics, HealthChecks health) {
+        Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics, HealthChecks health,
+        Activity activity) {
 
     static NodeContext create(NodeConfig config, NodeDatabase pools, Database own) {
         ChunkPages pages = new ChunkPages(config.url());
         Database database = own.withLimit(new DamageWatch(pages::recordDamage));
         NodeKeys keys = NodeKeys.start(config, database);
-        DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory());
+        Activity activity = new Activity(System::nanoTime);
+        DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory(), activity);
         HealthChecks health = new HealthChecks(config.url().getAuthority(), directory.connection()::isUp);
         health.add(Topic.CHUNK_PAGES, pages::check);
         return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), health);
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), health, activity);
     }
 
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */

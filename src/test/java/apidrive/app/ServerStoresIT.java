@@ -38,6 +38,7 @@ import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.health.HealthChecks;
 import apidrive.common.config.Settings;
+import apidrive.common.job.Activity;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -220,10 +221,11 @@ class ServerStoresIT extends ByteStoreContract {
         DirectoryLocation unused = new DirectoryLocation(config,
                 ConnectionPools.ofContainer(database(node).runner(), database(node).owner()), false, false);
         NodeKeys keys = NodeKeys.read(config);
+        Activity activity = new Activity(System::nanoTime);
         NodeContext context = new NodeContext(config, keys, database,
-                new DirectoryModule(config, keys, database, unused),
+                new DirectoryModule(config, keys, database, unused, activity),
                 new Spaces(database), new ExternalDisk(), new DatabaseClock(database), new LeaseClock(database),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks("test", () -> true));
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new HealthChecks("test", () -> true), activity);
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
         OPENED.add(peers);
         return new ServerStores(new PieceTable(database, context.disk(), config.chunks().slots(), () -> true),

@@ -19,6 +19,7 @@ import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
+import apidrive.common.job.Activity;
 import apidrive.directory.secret.Secret;
 import apidrive.http.route.Protocol;
 import apidrive.testing.Ports;
@@ -194,6 +195,11 @@ public final class TestNode implements AutoCloseable {
     public void advanceClock(Duration by) {
         database.advanceClock(by);
         listener.node().clock().measure();
+        activity().recordChange();  // sleeping jobs would have run in that time
+    }
+
+    Activity activity() {
+        return listener.node().activity();
     }
 
     public TestDatabase database() {

@@ -102,7 +102,7 @@ public final class TestDatabase implements AutoCloseable {
         return copyOf(SERVER, OPENED.computeIfAbsent(now, TestDatabase::open));
     }
 
-    /** A migrated database on a second PostgreSQL, which has fsync and synchronous_commit on. */
+    /** A migrated database on a second PostgreSQL, which has fsync, synchronous_commit and pg_stat_statements. */
     public static synchronized TestDatabase durable() {
         if (durableServer == null) {
             durableServer = start(true);
@@ -370,7 +370,8 @@ public final class TestDatabase implements AutoCloseable {
                 .setServerConfig("timezone", "America/St_Johns").setServerConfig("full_page_writes", "off")
                 .setServerConfig("max_wal_size", "128MB").setServerConfig("max_connections", "500");
         if (isDurable) {
-            builder.setServerConfig("fsync", "on").setServerConfig("synchronous_commit", "on");
+            builder.setServerConfig("fsync", "on").setServerConfig("synchronous_commit", "on")
+                    .setServerConfig("shared_preload_libraries", "pg_stat_statements");
         }
         if (Files.isDirectory(MEMORY) && MEMORY.toFile().getUsableSpace() >= MIN_FREE_BYTES) {
             builder.setDataDirectory(Files.createTempDirectory(MEMORY, "apidrive-test-"));

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.directory.connection.DirectoryConnection;
@@ -15,7 +15,7 @@ import apidrive.directory.dump.DumpStatus;
  * Reads how safe the directory is, for the admin page and the metrics. This is a job because both must answer at once,
  * also while the directory hangs. Thread-safe.
  */
-public final class DirectoryStatusJob implements Job {
+public final class DirectoryStatusJob implements SleepingJob {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
     private static final int PAUSE_FACTOR = 20;  // the job runs at most 5 % of the time

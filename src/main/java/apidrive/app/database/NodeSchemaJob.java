@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SchemaVersion;
@@ -16,7 +16,7 @@ import apidrive.common.sql.SchemaVersion;
  * Keeps a running node out of its database after a later build has migrated that too far. This happens where two
  * containers share a node's database, and are upgraded in turn. Thread-safe.
  */
-public final class NodeSchemaJob implements Job {
+public final class NodeSchemaJob implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final DataSource runner;

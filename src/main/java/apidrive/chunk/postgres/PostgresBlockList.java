@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import apidrive.chunk.BlockList;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -27,7 +27,7 @@ import apidrive.common.wire.ChunkId;
  * day, unblocking restores everything. The chunk's row and pins are always kept, so storing the bytes again after an
  * unblock repairs every object that contains the chunk.
  */
-public final class PostgresBlockList implements BlockList, Job {
+public final class PostgresBlockList implements BlockList, SleepingJob {
     public static final Duration GRACE_PERIOD = Duration.ofDays(1);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final int BATCH = 64;  // chunks per transaction: 4 MiB of dead rows

@@ -32,7 +32,9 @@ import org.slf4j.LoggerFactory;
  * time from every URL announced with its key. A time earlier than its own must come from another database. An
  * announcement alone is no proof, because it may predate a restore.
  */
-final class DuplicateNodeDetector implements PeerRoute {
+public final class DuplicateNodeDetector implements PeerRoute {
+    /** Even a lone node calls this route, at its own URL. It changes no row. */
+    public static final String PATH = "/api/peer/started";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final byte[] PURPOSE = "apidrive node started".getBytes(US_ASCII);
     private static final int NONCE_BYTES = 16;
@@ -72,7 +74,7 @@ final class DuplicateNodeDetector implements PeerRoute {
 
     @Override
     public String path() {
-        return "/api/peer/started";
+        return PATH;
     }
 
     @Override

@@ -11,11 +11,11 @@ import java.util.function.LongSupplier;
 
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.wire.NodeId;
 
 /** Saves changes to the member list, and picks up what a command or another WAR has changed in the database. */
-final class MembershipPersister implements Job {
+final class MembershipPersister implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int BATCH = 500;
 

@@ -70,6 +70,12 @@ public final class PinCollectorJob implements Job {
     }
 
     /** Asks one owner about at most {@link ReplicaStore#MAX_IDS} pins. */
+    /** A pass over the pins may write nothing, and must not slow down. */
+    @Override
+    public boolean maySleep() {
+        return after.equals(PinId.LOWEST);
+    }
+
     @Override
     public Duration step(Instant now) {
         List<UUID> next = pins.after(after, 1);

@@ -8,14 +8,14 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 import apidrive.chunk.Releases;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.wire.ChunkId;
 
 /**
  * Deletes this node's rows of released pins, and the chunks that nothing else needs. It runs on every node, and needs
  * no directory. One step is one batch.
  */
-public final class PinDeletionJob implements Job {
+public final class PinDeletionJob implements SleepingJob {
     private static final Duration IDLE = Duration.ofMillis(500);  // the longest time until a deletion begins
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
     private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);

@@ -40,7 +40,7 @@ import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.common.batch.RateMeter;
 import apidrive.common.batch.Throttle;
 import apidrive.common.job.Futures;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * It fetches chunks that this node lacks, and sends chunks that other nodes lack, unless they have them by now. One
  * step is one batch.
  */
-public final class HealJob implements Job {
+public final class HealJob implements SleepingJob {
     private static final Logger LOG = LoggerFactory.getLogger(HealJob.class);
     private static final int MAX_BATCH = 4 * ReplicaStore.MAX_CHUNKS;  // chunks of a batch: 16 MiB of heap
     private static final int BATCHES_PER_SECOND = 4;  // keeps batches small, because a client may wait behind one

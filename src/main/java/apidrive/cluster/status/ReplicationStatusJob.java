@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 
 /** Counts the copies of chunks at intervals, and publishes the result. */
-public final class ReplicationStatusJob implements Job {
+public final class ReplicationStatusJob implements SleepingJob {
     private final ReplicationStatusCollector statusCollector;
     private final Consumer<ReplicationStatus> listener;
 

@@ -14,12 +14,14 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 
-/** Stores the newest replication status as rows, for the SQL views. */
+/** Stores the newest replication status as rows, for the SQL views. For one thread. */
 public final class ReplicationStatusTable {
     /** Runs first, so that several processes write one after the other. */
     private static final String AT = """
             INSERT INTO apidrive.replication_status (at) VALUES (?)
             ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
+    /** Finds no row if another process has written since. */
+    private static final String STILL_TRUE = "UPDATE apidrive.replication_status SET at = ? WHERE at = ?";
     private static final List<String> DELETES = List.of("DELETE FROM apidrive.replication_status_copies",
             "DELETE FROM apidrive.replication_status_risk",
             "DELETE FROM apidrive.replication_status_partitions");
@@ -44,6 +46,8 @@ public final class ReplicationStatusTable {
 
     private final Database database;
     private final UnaryOperator<Instant> toRealTime;
+    private List<Map<?, ?>> lastCounts = List.of();
+    private Instant lastAt;  // in real time
 
     /** {@code toRealTime} converts running time to real time. */
     public ReplicationStatusTable(Database database, UnaryOperator<Instant> toRealTime) {
@@ -51,8 +55,19 @@ public final class ReplicationStatusTable {
         this.toRealTime = toRealTime;
     }
 
-    /** Replaces the previous replication status. */
+    /** Replaces the previous replication status. If the counts are the same, writes only the time. */
     public void write(ReplicationStatus status) {
+        Instant at = toRealTime.apply(status.at());
+        List<Map<?, ?>> counts = List.of(Map.copyOf(status.copies()), Map.copyOf(status.soleCopies()),
+                Map.copyOf(status.partitions()), Map.copyOf(status.comparisons()));
+        if (!counts.equals(lastCounts) || database.update(STILL_TRUE, at, lastAt) == 0) {
+            replace(status, at);
+        }
+        lastCounts = counts;
+        lastAt = at;
+    }
+
+    private void replace(ReplicationStatus status, Instant at) {
         List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(status.copies().entrySet());
         List<Map.Entry<NodeId, Long>> soleCopies = List.copyOf(status.soleCopies().entrySet());
         List<Map.Entry<Integer, ReplicationStatus.Partitions>> partitions =
@@ -60,7 +75,7 @@ public final class ReplicationStatusTable {
         List<Map.Entry<NodeId, SyncJob.Comparison>> compared = List.copyOf(status.comparisons().entrySet());
         Object[] servers = column(compared, one -> one.getKey().toString());
         database.run(connection -> {
-            Sql.run(connection, AT, toRealTime.apply(status.at()));
+            Sql.run(connection, AT, at);
             for (String delete : DELETES) {
                 run(connection, delete);
             }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 
+import apidrive.common.job.Activity;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Phrases;
 
@@ -12,8 +13,8 @@ import apidrive.common.text.Phrases;
  * failed, and when the next run is overdue. Ages come from a monotonic clock. Thread-safe.
  */
 public final class LatestCheck {
-    /** A run is overdue after twice its interval and this time, which is longer than a statement may take. */
-    static final Duration GRACE = Duration.ofSeconds(90);
+    /** A run is overdue after twice its interval and this time, which is longer than a sleep or a statement. */
+    static final Duration GRACE = Activity.SLEEP.plusSeconds(30);
     private static final String ADVICE = "If this lasts, look at the jobs and the log of the server.";
 
     private record Run(Check check, long nanos, Duration maxAge) {

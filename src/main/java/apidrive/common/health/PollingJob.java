@@ -7,10 +7,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 
 /** Runs the checks that ask one database, so that a request for the health never waits for it. Thread-safe. */
-final class PollingJob implements Job {
+final class PollingJob implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration WHILE_AWAY = Duration.ofMillis(500);
     private static final int PAUSE_FACTOR = 50;  // a check runs at most 2 % of the time

@@ -15,6 +15,11 @@ public interface Job {
     /** Does a limited amount of work; returns how long to wait before the next step, zero if there is more to do. */
     Duration step(Instant now);
 
+    /** Whether the wait after the last step, unless it is zero, may be prolonged while the node is idle. */
+    default boolean maySleep() {
+        return false;
+    }
+
     /** Returns the progress as of a recent step; empty if the job is idle or the total is unknown. */
     default Optional<Progress> progress() {
         return Optional.empty();

@@ -69,13 +69,22 @@ public final class JobRunner implements AutoCloseable {
     }
 
     private final InstantSource clock;
+    private final Activity activity;
     private final ScheduledThreadPoolExecutor executor;
     private final List<ScheduledJob> jobs = new ArrayList<>();
 
+    /** Creates a runner whose jobs never sleep. */
     public JobRunner(InstantSource clock) {
+        this(clock, new Activity(System::nanoTime));
+    }
+
+    /** Creates a runner whose jobs {@link Job#maySleep may sleep} while {@code activity} is idle. */
+    public JobRunner(InstantSource clock, Activity activity) {
         this.clock = clock;
+        this.activity = activity;
         this.executor = new ScheduledThreadPoolExecutor(THREADS, Threads.named("apidrive-job"));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        activity.onWake(this::wake);
     }
 
     /** Starts a job. Its first step runs at once. */
@@ -122,6 +131,12 @@ public final class JobRunner implements AutoCloseable {
         }
     }
 
+    private void wake() {
+        synchronized (jobs) {
+            jobs.forEach(ScheduledJob::wake);
+        }
+    }
+
     private final class ScheduledJob implements Runnable {
         private final Job job;
         private final InstantSource time;
@@ -130,6 +145,8 @@ public final class JobRunner implements AutoCloseable {
         private Future<?> next;
         private boolean isDue;  // cleared when a step starts, so a step that was scheduled twice runs once
         private boolean isRequested;  // by runNow, since the last step started
+        private boolean isAsleep;
+        private long awakeDueNanos;  // when the next step would be due if the job were not asleep
 
         ScheduledJob(Job job, InstantSource time) {
             this.job = job;
@@ -148,6 +165,20 @@ public final class JobRunner implements AutoCloseable {
             }
         }
 
+        synchronized void scheduleOrSleep(Duration wait) {
+            isAsleep = activity.isIdle() && job.maySleep() && !wait.isZero() && wait.compareTo(Activity.SLEEP) < 0;
+            awakeDueNanos = System.nanoTime() + wait.toNanos();
+            schedule(isAsleep ? Activity.SLEEP : wait);
+        }
+
+        synchronized void wake() {
+            if (isAsleep) {
+                isAsleep = false;
+                next.cancel(false);
+                schedule(Duration.ofNanos(Math.max(0, awakeDueNanos - System.nanoTime())));
+            }
+        }
+
         synchronized void scheduleNow() {
             isRequested = true;
             if (isDue) {
@@ -162,20 +193,20 @@ public final class JobRunner implements AutoCloseable {
                 return;
             }
             long startNanos = System.nanoTime();
-            Duration wait;
             try {
-                wait = job.step(time.instant());
+                Duration wait = job.step(time.instant());
                 status = status.withSuccess(Duration.ofNanos(System.nanoTime() - startNanos), wait, job.progress());
                 pause = FIRST_PAUSE;
+                scheduleOrSleep(wait);
             } catch (RuntimeException | Error e) {
                 status = status.withFailure(Duration.ofNanos(System.nanoTime() - startNanos), e);
                 if (!Outage.logIfOutage(e) && !DIRECTORY_UNAVAILABLE.matches(e)) {  // the node has logged that once
                     logFailure(e);
                 }
-                wait = pause;
+                Duration wait = pause;
                 pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
+                schedule(wait);
             }
-            schedule(wait);
         }
 
         /** Only a failure that may be a bug gets a stack trace. */
@@ -194,6 +225,7 @@ public final class JobRunner implements AutoCloseable {
             if (wasDue) {
                 isDue = false;
                 isRequested = false;
+                isAsleep = false;
                 status = status.withStart(now);
             }
             return wasDue;

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
+import apidrive.common.job.Activity;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.DamageWatch;
@@ -27,12 +28,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A directory that nodes share may fail over. So a node uses a server only for {@link #LEASE} from the start of its
  * last confirmed heartbeat there, and then aborts its connections: a primary that is cut off serves no old rights.
+ * A directory that is not shared gets no heartbeats, and fewer checks while the node is idle.
  */
 public final class DirectoryConnection implements AutoCloseable {
     /** How long a confirmed heartbeat lets a node use the server, on the monotonic clock. */
     public static final Duration LEASE = Duration.ofSeconds(4);
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryConnection.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration LEASE_POLL = Duration.ofMillis(200);
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);  // for a server that may or may not return
     private static final Duration FAILOVER_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
@@ -52,6 +55,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private final DirectorySource source;
     private final DirectoryCheck check;
     private final DamageWatch damage;
+    private final Activity activity;
     private final ServerConnections connections;
     private final Database database;
     private final ScheduledExecutorService timer =
@@ -66,10 +70,11 @@ public final class DirectoryConnection implements AutoCloseable {
     private boolean isLoggedAsError;
 
     /** {@code damage} watches all work on the directory, including the checks. */
-    public DirectoryConnection(DirectorySource source, DirectoryCheck check, DamageWatch damage) {
+    public DirectoryConnection(DirectorySource source, DirectoryCheck check, DamageWatch damage, Activity activity) {
         this.source = source;
         this.check = check;
         this.damage = damage;
+        this.activity = activity;
         this.connections = new ServerConnections(source::open);
         this.database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd).withLimit(damage)
                 .withLimit(new ConnectionQueue.Limit(source::queue, this::isUp));
@@ -228,6 +233,20 @@ public final class DirectoryConnection implements AutoCloseable {
 
     private void checkAndRepeat() {
         long begin = System.nanoTime();
+        Duration pause = maySkipCheck(begin) ? INTERVAL : check(begin);
+        if (!timer.isShutdown()) {
+            timer.schedule(this::checkAndRepeat, begin + pause.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private boolean maySkipCheck(long nanos) {
+        Verdict last = verdict;
+        return activity.isIdle() && last.passed().filter(passed -> !passed.isShared()).isPresent()
+                && nanos - last.nanos() < IDLE_INTERVAL.toNanos();
+    }
+
+    /** Runs a check; returns the time from its start to the next. */
+    private Duration check(long begin) {
         Duration pause = INTERVAL;
         try {
             EndedReads reads = server.get().endedReads();
@@ -244,9 +263,7 @@ public final class DirectoryConnection implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             pause = recordFailure(begin, e.getMessage());
         }
-        if (!timer.isShutdown()) {
-            timer.schedule(this::checkAndRepeat, begin + pause.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
-        }
+        return pause;
     }
 
     /** Records a check that got no answer; returns the time from its start to the next. */

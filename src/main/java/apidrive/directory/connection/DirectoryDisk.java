@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 
@@ -18,7 +18,7 @@ import apidrive.common.sql.Disk;
  * reports it in the directory, for the other nodes and for the SQL function {@code directory.disk_room}. Runs on every
  * node. Thread-safe.
  */
-public final class DirectoryDisk implements Job {
+public final class DirectoryDisk implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** The most room for rows that a disk has when it is too full for uploads. */
     private static final long ROOM_ONLY_FOR_ROWS = 256 << 20;

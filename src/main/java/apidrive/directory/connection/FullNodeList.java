@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.NodeId;
 
@@ -16,7 +16,7 @@ import apidrive.common.wire.NodeId;
  * a node, but there it is the node's own claim. Clients send their tokens to full nodes, so they need this proof.
  * Runs on every node. Thread-safe.
  */
-public final class FullNodeList implements Job {
+public final class FullNodeList implements SleepingJob {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final String SAVE = """

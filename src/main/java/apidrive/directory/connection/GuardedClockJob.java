@@ -3,13 +3,14 @@ package apidrive.directory.connection;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.Activity;
+import apidrive.common.job.SleepingJob;
 
 /**
  * Moves the {@link GuardedClock}. It runs on every full node, because each dates rows by its own clock. Only the
  * holder of the job lock counts the time that passes.
  */
-public final class GuardedClockJob implements Job {
+public final class GuardedClockJob implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final GuardedClock clock;
@@ -37,7 +38,7 @@ public final class GuardedClockJob implements Job {
     @Override
     public Duration step(Instant now) {
         // While this process was frozen, another node may have counted the time.
-        long elapsedNanos = Math.min(System.nanoTime() - lastNanos, 2 * INTERVAL.toNanos());
+        long elapsedNanos = Math.min(System.nanoTime() - lastNanos, Activity.SLEEP.plus(INTERVAL).toNanos());
         lastNanos = System.nanoTime();
         if (directory.isUp()) {
             clock.advance(lock.isHeld() ? Duration.ofNanos(elapsedNanos) : Duration.ZERO);

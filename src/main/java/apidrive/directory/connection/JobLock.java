@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
+import apidrive.common.job.Activity;
 import apidrive.common.job.Job;
 import apidrive.common.job.Progress;
 import apidrive.common.sql.Database;
@@ -28,14 +29,16 @@ import org.slf4j.LoggerFactory;
 public final class JobLock implements Job, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobLock.class);
     private static final long NOT_HELD = -1;
-    private static final Duration RENEWAL = Duration.ofSeconds(5);  // a third of the lock's 15 seconds
+    private static final Duration RENEWAL = Duration.ofSeconds(5);
+    private static final Duration TERM = RENEWAL.multipliedBy(3);
+    private static final Duration IDLE_TERM = Activity.SLEEP.plus(TERM);
     private static final Duration STANDBY_POLL = Duration.ofSeconds(1);
-    /** A node that starts takes the lock of its earlier process at once. */
+    /** A node that starts takes the lock of its earlier process at once. No term is as long as two minutes. */
     private static final String TAKE = """
-            UPDATE directory.job_lock SET number = number + 1, node = ?, ends_at = now() + interval '15 s'
-             WHERE ends_at NOT BETWEEN now() AND now() + interval '1 min' OR ? AND node = ? RETURNING number""";
+            UPDATE directory.job_lock SET number = number + 1, node = ?, ends_at = now() + ? * interval '1 s'
+             WHERE ends_at NOT BETWEEN now() AND now() + interval '2 min' OR ? AND node = ? RETURNING number""";
     private static final String RENEW =
-            "UPDATE directory.job_lock SET ends_at = now() + interval '15 s' WHERE number = ? AND node = ?";
+            "UPDATE directory.job_lock SET ends_at = now() + ? * interval '1 s' WHERE number = ? AND node = ?";
     private static final String GIVE_UP =
             "UPDATE directory.job_lock SET ends_at = 'epoch' WHERE number = ? AND node = ?";
     private static final String HOLDER = "SELECT node FROM directory.job_lock WHERE ends_at > now()";
@@ -44,14 +47,17 @@ public final class JobLock implements Job, AutoCloseable {
 
     private final DirectoryConnection directory;
     private final NodeId self;
+    private final Activity activity;
     private final Set<String> guarded = ConcurrentHashMap.newKeySet();
     private volatile Optional<NodeId> otherHolder = Optional.empty();
     private volatile long number = NOT_HELD;
     private boolean isFirstAttempt = true;
+    private volatile Duration term = TERM;  // of the last step
 
-    public JobLock(DirectoryConnection directory, NodeId self) {
+    public JobLock(DirectoryConnection directory, NodeId self, Activity activity) {
         this.directory = directory;
         this.self = self;
+        this.activity = activity;
     }
 
     /** The database for jobs. A transaction that has written throws NOT_READY unless this node holds the lock. */
@@ -59,7 +65,10 @@ public final class JobLock implements Job, AutoCloseable {
         return directory.database().withCheckBeforeCommit(this::requireHeld);
     }
 
-    /** Returns a job that runs {@code job} only while this node holds the lock. The job uses {@link #database}. */
+    /**
+     * Returns a job that runs {@code job} only while this node holds the lock, and sleeps while the node is idle. The
+     * job uses {@link #database}.
+     */
     public Job guard(Job job) {
         guarded.add(job.name());
         return new Guarded(job);
@@ -87,7 +96,7 @@ public final class JobLock implements Job, AutoCloseable {
      */
     public void confirm() {
         UnconfirmedReads.current().ifPresent(UnconfirmedReads::confirm);
-        if (directory.database().update(RENEW, number, self.uuid()) == 0) {
+        if (!renew()) {
             throw lost();
         }
     }
@@ -107,12 +116,15 @@ public final class JobLock implements Job, AutoCloseable {
         if (directory.state() != DirectoryState.UP) {
             return STANDBY_POLL;
         }
-        Database database = directory.database();
-        if (number != NOT_HELD && database.update(RENEW, number, self.uuid()) == 1) {
+        term = activity.isIdle() ? IDLE_TERM : TERM;
+        if (number != NOT_HELD && renew()) {
             return RENEWAL;
         }
         number = NOT_HELD;
-        database.first(TAKE, row -> row.getLong(1), self.uuid(), isFirstAttempt, self.uuid()).ifPresent(taken -> {
+        Database database = directory.database();
+        Optional<Long> next = database.first(TAKE, row -> row.getLong(1), self.uuid(), term.toSeconds(),
+                isFirstAttempt, self.uuid());
+        next.ifPresent(taken -> {
             LOG.info("this node runs the jobs of the directory lock={}", taken);
             number = taken;
         });
@@ -120,6 +132,11 @@ public final class JobLock implements Job, AutoCloseable {
         otherHolder = number != NOT_HELD ? Optional.empty()
                 : database.first(HOLDER, row -> new NodeId(row.getObject(1, UUID.class)));
         return number == NOT_HELD ? STANDBY_POLL : RENEWAL;
+    }
+
+    @Override
+    public boolean maySleep() {
+        return term.equals(IDLE_TERM);
     }
 
     /** Gives the lock up, so that another node takes over at once. Call it after the jobs have stopped. */
@@ -133,6 +150,10 @@ public final class JobLock implements Job, AutoCloseable {
             LOG.debug("the lock of the directory's jobs was not given up, and ends by itself", e);
         }
         number = NOT_HELD;
+    }
+
+    private boolean renew() {
+        return directory.database().update(RENEW, term.toSeconds(), number, self.uuid()) == 1;
     }
 
     private void requireHeld(Connection connection) throws SQLException {
@@ -172,6 +193,11 @@ public final class JobLock implements Job, AutoCloseable {
             try (reads) {
                 return job.step(now);
             }
+        }
+
+        @Override
+        public boolean maySleep() {
+            return isHeld();
         }
 
         @Override

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
+import apidrive.common.sql.Schema;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.WriteCounter;
 import apidrive.common.wire.Digest;
 
 /** Finds out whether the dumped tables have changed, without triggers that would slow down every write. */
@@ -15,10 +17,6 @@ final class Changes {
     /** Columns that reading, checking and folding update. They are dumped, but are no reason for a dump. */
     private static final List<String> IGNORED =
             List.of("used_at", "verified_at", "checked_at", "healthy_at", "position", "files");
-    private static final String WRITES = """
-            SELECT pg_postmaster_start_time() || ' ' || sum(pg_stat_get_tuples_inserted(oid)
-                   + pg_stat_get_tuples_updated(oid) + pg_stat_get_tuples_deleted(oid))
-              FROM pg_class WHERE relnamespace = 'directory'::regnamespace AND relname = ANY (?)""";
     private static final String COLUMNS = """
             SELECT string_agg(quote_ident(attname), ', ' ORDER BY attnum) FROM pg_attribute
              WHERE attrelid = ?::regclass AND attnum > 0 AND NOT attisdropped AND attname <> ALL (?)""";
@@ -28,13 +26,9 @@ final class Changes {
     private Changes() {
     }
 
-    /**
-     * Returns a text that changes with each write, at the latest about ten seconds after its commit. It comes from
-     * PostgreSQL's statistics and reads no table, so it also changes for a rollback or an ignored column.
-     */
+    /** Returns the {@link WriteCounter} of the dumped tables. It also changes for an ignored column. */
     static String writeCounter(Connection connection) throws SQLException {
-        Object tables = DirectoryTables.dumped(connection).toArray(String[]::new);
-        return Sql.first(connection, WRITES, row -> row.getString(1), tables).orElseThrow();
+        return WriteCounter.of(connection, Schema.DIRECTORY, DirectoryTables.dumped(connection));
     }
 
     /** Returns a hash of all rows. The connection must be in a snapshot. */

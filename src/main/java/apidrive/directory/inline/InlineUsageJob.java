@@ -10,7 +10,7 @@ import apidrive.cluster.status.Capacity;
 import apidrive.common.health.Check;
 import apidrive.common.health.LatestCheck;
 import apidrive.common.health.Topic;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
@@ -23,7 +23,7 @@ import apidrive.directory.connection.DirectoryDisk;
  *
  * <p>Between two counts a node knows only its own additions, so each node can use the room that was left.
  */
-public final class InlineUsageJob implements Job {
+public final class InlineUsageJob implements SleepingJob {
     /** Inline bytes are in every dump, of which a node keeps about twenty. So they get a small part of a node. */
     private static final int CAPACITY_DIVISOR = 16;
     private static final long MAX_BYTES = 4L << 30;  // a dump with this much takes some minutes

@@ -2,7 +2,7 @@ package apidrive.directory.policy;
 
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.connection.DirectoryConnection;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param peers returns the URLs of the nodes that may know the policy; none in an open network
  */
 public record PolicyJob(Policies policies, DirectoryPolicy stored, DirectoryConnection directory, PeerClient client,
-        Supplier<List<URI>> peers) implements Job {
+        Supplier<List<URI>> peers) implements SleepingJob {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration UNTIL_KNOWN = Duration.ofMillis(250);

@@ -11,7 +11,7 @@ import apidrive.common.health.Check;
 import apidrive.common.health.HealthChecks;
 import apidrive.common.health.LatestCheck;
 import apidrive.common.health.Topic;
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.Phrases;
@@ -20,7 +20,7 @@ import apidrive.common.text.Phrases;
  * Counts the failing stores and incomplete stripes of all spaces, for the admin page and the metrics. This is a job
  * because the count reads all pieces of the failing stores, which may take too long for a request. Thread-safe.
  */
-public final class StoreProblemsJob implements Job {
+public final class StoreProblemsJob implements SleepingJob {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     private static final int PAUSE_FACTOR = 20;  // the job runs at most 5 % of the time
     private static final int NAMED_STORES = 3;

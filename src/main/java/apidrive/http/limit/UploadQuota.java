@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -18,7 +18,7 @@ import apidrive.common.sql.Sql;
  * Counts the chunks that each client stores in the current period, and decides whether it may store more. Periods are
  * aligned to the Unix epoch. As a job, it adds its counts to the database and reads those of other WARs. Thread-safe.
  */
-public final class UploadQuota implements Job {
+public final class UploadQuota implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final int BATCH = 1_000;  // clients per step
     private static final int KEPT_PERIODS = 2;

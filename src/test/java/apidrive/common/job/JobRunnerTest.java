@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import org.awaitility.Awaitility;
@@ -18,7 +19,9 @@ class JobRunnerTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration NEVER = Duration.ofDays(1_000);
 
-    private final JobRunner runner = new JobRunner(() -> NOON);
+    private final AtomicLong nanos = new AtomicLong();
+    private final Activity activity = new Activity(nanos::get);
+    private final JobRunner runner = new JobRunner(() -> NOON, activity);
 
     @AfterEach
     void close() {
@@ -157,6 +160,34 @@ class JobRunnerTest {
         assertThat(status("told").steps()).isEqualTo(2);
     }
 
+    @Test
+    void a_job_of_an_idle_node_sleeps_until_the_next_change() {
+        becomeIdle();
+        runner.start(new Sleeper(job("poll", now -> Duration.ofMillis(1))));
+        Awaitility.await().until(() -> status("poll").nextRun().equals(Optional.of(NOON.plus(Activity.SLEEP))));
+
+        activity.recordChange();
+
+        assertThat(status("poll").nextRun()).isNotEqualTo(Optional.of(NOON.plus(Activity.SLEEP)));
+        Awaitility.await().until(() -> status("poll").steps() > 10);
+    }
+
+    @Test
+    void an_idle_node_delays_neither_remaining_work_nor_other_jobs() {
+        becomeIdle();
+        AtomicInteger left = new AtomicInteger(10);
+        runner.start(new Sleeper(job("busy", now -> left.decrementAndGet() > 0 ? Duration.ZERO : NEVER)));
+        runner.start(job("timer", now -> Duration.ofMillis(1)));
+
+        awaitIdle("busy");
+        Awaitility.await().until(() -> status("timer").steps() > 10);
+    }
+
+    private void becomeIdle() {
+        nanos.addAndGet(Activity.IDLE_AFTER.toNanos());
+        activity.recordNoChange();
+    }
+
     private void awaitIdle(String name) {
         Awaitility.await().until(() -> status(name).nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
     }
@@ -175,6 +206,23 @@ class JobRunnerTest {
 
     private static Job job(String name, Function<Instant, Duration> step) {
         return new TestJob(name, step, Optional.empty());
+    }
+
+    private record Sleeper(Job job) implements SleepingJob {
+        @Override
+        public String name() {
+            return job.name();
+        }
+
+        @Override
+        public String description() {
+            return job.description();
+        }
+
+        @Override
+        public Duration step(Instant now) {
+            return job.step(now);
+        }
     }
 
     private record TestJob(String name, Function<Instant, Duration> work, Optional<Progress> progress) implements Job {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.job.Activity;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
 import apidrive.testing.TestDatabase;
@@ -20,6 +22,8 @@ class JobLockTest {
 
     private final TestDatabase database = TestDatabase.migrated();
     private final NodeId firstNode = newId();
+    private final AtomicLong nanos = new AtomicLong();
+    private final Activity activity = new Activity(nanos::get);
     private DirectoryConnection directory;
     private JobLock first;
     private JobLock second;
@@ -27,8 +31,8 @@ class JobLockTest {
     @BeforeEach
     void connect() {
         directory = new SameDatabase(database, database.runner(), new ConnectionQueue(8)).connect(firstNode);
-        first = new JobLock(directory, firstNode);
-        second = new JobLock(directory, newId());
+        first = new JobLock(directory, firstNode, activity);
+        second = new JobLock(directory, newId(), activity);
         first.step(Instant.now());
         second.step(Instant.now());
     }
@@ -71,13 +75,29 @@ class JobLockTest {
 
     @Test
     void a_node_that_was_killed_takes_its_lock_back_when_it_starts() {
-        JobLock restarted = new JobLock(directory, firstNode);
+        JobLock restarted = new JobLock(directory, firstNode, activity);
 
         restarted.step(Instant.now());
         first.step(Instant.now());
 
         assertThat(restarted.isHeld()).isTrue();
         assertThat(first.isHeld()).isFalse();
+    }
+
+    @Test
+    void an_idle_holder_sleeps_only_with_a_lock_that_outlasts_the_sleep() {
+        nanos.set(Activity.IDLE_AFTER.toNanos());
+        activity.recordNoChange();
+        assertThat(first.maySleep()).isFalse();
+        long before = database.number("SELECT extract(epoch FROM now())::bigint");
+
+        first.step(Instant.now());
+        second.step(Instant.now());
+
+        assertThat(first.maySleep()).isTrue();
+        assertThat(second.isHeld()).isFalse();
+        assertThat(database.number("SELECT extract(epoch FROM ends_at)::bigint FROM directory.job_lock"))
+                .isGreaterThan(before + Activity.SLEEP.toSeconds());
     }
 
     private static NodeId newId() {

@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import apidrive.cluster.failover.Failover;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.common.config.KeyRing;
+import apidrive.common.job.Activity;
 import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
@@ -21,7 +22,7 @@ record SameDatabase(TestDatabase database, DataSource pool, ConnectionQueue queu
     DirectoryConnection connect(NodeId node) {
         DirectoryConnection directory = new DirectoryConnection(this, new DirectoryCheck(this, node,
                 new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))),
-                new DamageWatch(cause -> { }));
+                new DamageWatch(cause -> { }), new Activity(System::nanoTime));
         directory.start();
         return directory;
     }
