@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 class IdleNodeIT {
     private static final int MAX_STATEMENTS_PER_SECOND = 5;
-    /** The jobs owners, deleted-data and over-quota do not sleep. */
-    private static final int OWNER_STATEMENTS_PER_SECOND = 12;
     /** A sleeping job runs once in this time. */
     private static final Duration ROUND = Activity.SLEEP.minusSeconds(3);
     private static final String STATEMENTS = """
@@ -45,8 +43,8 @@ class IdleNodeIT {
 
             long statements = database.number(STATEMENTS);
             long rounds = 1 + Duration.ofNanos(System.nanoTime() - beginNanos).dividedBy(Activity.SLEEP);
-            assertThat(statements).isPositive().isLessThanOrEqualTo(rounds * Activity.SLEEP.toSeconds()
-                    * (MAX_STATEMENTS_PER_SECOND + OWNER_STATEMENTS_PER_SECOND));
+            assertThat(statements).isPositive()
+                    .isLessThanOrEqualTo(rounds * Activity.SLEEP.toSeconds() * MAX_STATEMENTS_PER_SECOND);
             assertThat(tablesWrittenSince(writesBefore, database)).isSubsetOf("running_period", "running_time",
                     "guarded_clock", "job_lock", "dump_status", "replication_status", "scrub_cursor");
 

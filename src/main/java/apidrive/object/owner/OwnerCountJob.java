@@ -3,10 +3,10 @@ package apidrive.object.owner;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.common.job.Job;
+import apidrive.common.job.SleepingJob;
 
 /** Keeps the numbers of {@link OwnerLimits} current: each second while limited clients store, otherwise seldom. */
-public final class OwnerCountJob implements Job {
+public final class OwnerCountJob implements SleepingJob {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int IDLE_STEPS = 15;
     private static final int PAUSE_FACTOR = 20;  // counting takes at most a twentieth of the time
