@@ -110,12 +110,17 @@ final class FileRequests {
         return http.slowExchange(method, url(path, query), headers(Map.of()), MAX_ANSWER_BYTES);
     }
 
-    /** Sends a change. If its outcome is unknown, {@code check} finds out whether to repeat it. */
+    /**
+     * Sends a change. If its outcome is unknown, {@code check} finds out whether to repeat it. Waits long if it
+     * copies, moves, deletes or restores a folder, which can have any size.
+     */
     ServerResponse change(String method, DrivePath path, String query, Map<String, String> extra,
             Change.Check check) throws InterruptedException {
         URI url = url(path, query);
-        return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(extra),
-                MAX_ANSWER_BYTES), confirmed(path, check)).send();
+        boolean isSlow = path.isFolder() && !method.equals("PUT");
+        return new Change(server, () -> isSlow ? http.slowExchange(method, url, headers(extra), MAX_ANSWER_BYTES)
+                : http.exchange(method, url, BodyPublishers.noBody(), headers(extra), MAX_ANSWER_BYTES),
+                confirmed(path, check)).send();
     }
 
     /** Posts a {@link #change} whose answer may take minutes. */
