@@ -8,18 +8,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.common.gate.Admission;
 import apidrive.http.FileUrl;
 import apidrive.testing.OddNames;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -66,6 +70,23 @@ class ObjectsTest {
     @AfterAll
     static void stop() {
         fixture.close();
+    }
+
+    /** Half of them are transfers, and both classes of the gate have fewer places. */
+    @Test
+    void all_of_450_parallel_reads_succeed() {
+        List<byte[]> objects = List.of(TestFiles.random(1_000), TestFiles.random(2 * Admission.LIGHT_BYTES));
+        objects.forEach(bytes ->
+                s3.putObject(r -> r.bucket(bucket).key("" + bytes.length), RequestBody.fromBytes(bytes)));
+        Phaser start = new Phaser(450);
+
+        TestClient.concurrently(450, reader -> {
+            byte[] stored = objects.get(reader % objects.size());
+            start.arriveAndAwaitAdvance();
+            assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("" + stored.length)).asByteBuffer())
+                    .isEqualTo(ByteBuffer.wrap(stored));
+            return 200;
+        });
     }
 
     @Test

@@ -51,7 +51,8 @@ public final class TestS3 implements AutoCloseable {
     public static S3Client client(TestNode endpoint, AwsBasicCredentials key) {
         return S3Client.builder().endpointOverride(endpoint.uri("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
-                .httpClientBuilder(Apache5HttpClient.builder().connectionTimeout(MAX_WAIT).socketTimeout(MAX_WAIT))
+                .httpClientBuilder(Apache5HttpClient.builder().connectionTimeout(MAX_WAIT).socketTimeout(MAX_WAIT)
+                        .maxConnections(Integer.MAX_VALUE))
                 .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())).build();
     }
 
