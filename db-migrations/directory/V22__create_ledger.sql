@@ -103,6 +103,12 @@ $$;
 COMMENT ON FUNCTION directory.used_bytes(integer, uuid) IS
     'Returns what counts against the quota of a space: its current files, and what its account has stored elsewhere';
 
+CREATE FUNCTION directory.payers(owner text) RETURNS SETOF text LANGUAGE sql IMMUTABLE AS $$
+    SELECT owner WHERE owner IS NOT NULL UNION ALL SELECT 'strangers' WHERE owner LIKE 'address %'
+$$;
+
+COMMENT ON FUNCTION directory.payers(text) IS 'Returns the payers of a row: its owner, and for an address "strangers"';
+
 -- Spaces. Triggers count all but the current bytes of a private space, which depend on where a file is in the tree.
 -- The argument of a trigger is 1 for new rows, and -1 for old ones.
 
@@ -146,7 +152,7 @@ CREATE FUNCTION directory.count_pending_release() RETURNS trigger
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     INSERT INTO directory.ledger_difference (payer, deleted_bytes)
-    SELECT payer, TG_ARGV[0]::integer * sum(size) FROM changed WHERE payer IS NOT NULL GROUP BY payer;
+    SELECT counted, TG_ARGV[0]::integer * sum(size) FROM changed, directory.payers(payer) AS counted GROUP BY counted;
     RETURN NULL;
 END
 $$;
@@ -198,12 +204,6 @@ $$;
 CREATE FUNCTION directory.weigh(directory.dtfc_tombstone) RETURNS directory.weight LANGUAGE sql STABLE AS $$
     SELECT 0::bigint, 0::bigint, 1
 $$;
-
-CREATE FUNCTION directory.payers(owner text) RETURNS SETOF text LANGUAGE sql IMMUTABLE AS $$
-    SELECT owner WHERE owner IS NOT NULL UNION ALL SELECT 'strangers' WHERE owner LIKE 'address %'
-$$;
-
-COMMENT ON FUNCTION directory.payers(text) IS 'Returns the payers of a row: its owner, and for an address "strangers"';
 
 CREATE FUNCTION directory.count_owned() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
@@ -271,7 +271,8 @@ RETURNS TABLE (payer text, current_bytes numeric, stored_bytes numeric, unfinish
          UNION ALL
         SELECT 'space ' || space, CASE WHEN aes_key IS NULL THEN size ELSE 0 END, size, 0, 0, 0 FROM directory.content
          UNION ALL SELECT 'space ' || space, 0, 0, size, 0, 0 FROM directory.part WHERE upload IS NOT NULL
-         UNION ALL SELECT payer, 0, 0, 0, size, 0 FROM directory.pending_release WHERE payer IS NOT NULL
+         UNION ALL
+        SELECT charged COLLATE "C", 0, 0, 0, size, 0 FROM directory.pending_release, directory.payers(payer) AS charged
          UNION ALL SELECT 'space ' || space, 0, 0, 0, 0, 1 FROM directory.version
          UNION ALL
         SELECT 'space ' || space, 0, 0, 0, 0, 1 FROM directory.entry WHERE version IS NULL AND parent IS NOT NULL

@@ -40,7 +40,7 @@ final class Balances {
     OwnerUsage.Balance lastKnown(Owner owner) {
         return Optional.ofNullable(accounts.getIfPresent(owner.id())).map(Known::balance)
                 .orElseGet(() -> new OwnerUsage.Balance(strangers.getOrDefault(owner.id(), 0L), Optional.empty(),
-                        strangers.getOrDefault(Owner.STRANGERS, 0L), false));
+                        strangers.getOrDefault(Owner.STRANGERS, 0L), 0, 0, false));
     }
 
     void remember(Owner owner, OwnerUsage.Balance balance) {

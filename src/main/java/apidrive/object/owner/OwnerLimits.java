@@ -130,10 +130,17 @@ public final class OwnerLimits {
             return balance.quota().map(quota -> new Room(quota - own, OwnerLimits::overQuota)).orElse(Room.UNLIMITED);
         }
         long all = balance.ofAll() + chunks.applyAsLong(Owner.STRANGERS);
-        Optional<Room> ofAddress = share.ofOneAddress().map(limit -> new Room(limit - own, () -> overShare(limit)));
-        Optional<Room> ofAll = share.ofAll().map(limit -> new Room(limit - all, OwnerLimits::overShareOfAll));
+        Optional<Room> ofAddress = share.ofOneAddress()
+                .map(limit -> new Room(left(limit, own, balance.deleted()), () -> overShare(limit)));
+        Optional<Room> ofAll = share.ofAll()
+                .map(limit -> new Room(left(limit, all, balance.deletedOfAll()), OwnerLimits::overShareOfAll));
         return Stream.concat(ofAddress.stream(), ofAll.stream()).min(Comparator.comparingLong(Room::bytes))
                 .orElse(Room.UNLIMITED);
+    }
+
+    /** What strangers have deleted may take as much as their share again. Beyond that, it counts against the share. */
+    private static long left(long share, long used, long deleted) {
+        return share - used - Math.max(0, deleted - share);
     }
 
     private static ProblemException overQuota() {
@@ -144,7 +151,7 @@ public final class OwnerLimits {
     private static ProblemException overShare(long limit) {
         return QUOTA_EXCEEDED.because("without signing in, one address may store " + Formats.bytes(limit)
                 + " here, where a single chunk counts as 66 kB and a file as 4 kB more than its size; sign in, or "
-                + "delete files and empty the trash");
+                + "delete files and empty the trash; after large deletions, the room returns within two days");
     }
 
     private static ProblemException overShareOfAll() {

@@ -31,13 +31,15 @@ public final class OwnerUsage {
             .formatted(LOCK.formatted("?"));
     /** A deleted account has a quota of 0, because its uploads may still be running. */
     private static final String BALANCE = """
-            SELECT (SELECT %1$s FROM directory.balance(owner))
-                       + COALESCE((directory.balance('space ' || space)).current_bytes, 0),
-                   CASE WHEN space IS NULL THEN 0 ELSE quota END,
-                   (SELECT %1$s FROM directory.balance('strangers') WHERE given.account IS NULL),
+            SELECT own.used + COALESCE((directory.balance('space ' || space)).current_bytes, 0),
+                   CASE WHEN space IS NULL THEN 0 ELSE quota END, strangers.used, own.deleted_bytes,
+                   strangers.deleted_bytes,
                    (SELECT current_bytes + unfinished_bytes > 0 OR files > 0 FROM directory.growth(owner))
-              FROM (SELECT ?::text, ?::uuid) AS given (owner, account) LEFT JOIN directory.space USING (account)"""
-            .formatted(USED);
+              FROM (SELECT ?::text, ?::uuid) AS given (owner, account) LEFT JOIN directory.space USING (account),
+                   LATERAL (SELECT %1$s AS used, deleted_bytes FROM directory.balance(owner)) AS own,
+                   LATERAL (SELECT %1$s AS used, deleted_bytes
+                              FROM directory.balance(CASE WHEN given.account IS NULL THEN 'strangers' END))
+                           AS strangers""".formatted(USED);
     private static final String STORED = """
             SELECT payer, sum(%s), sum(current_bytes + unfinished_bytes), sum(files)
               FROM (SELECT payer, current_bytes, unfinished_bytes, files FROM directory.ledger
@@ -64,9 +66,10 @@ public final class OwnerUsage {
      *
      * @param used     for an account with a quota, its space included
      * @param ofAll    what all strangers use; 0 for an account
+     * @param deleted  what waits for the end of the restore window; {@code deletedOfAll} is that of all strangers
      * @param hasGrown whether this transaction has added bytes or files
      */
-    record Balance(long used, Optional<Long> quota, long ofAll, boolean hasGrown) {
+    record Balance(long used, Optional<Long> quota, long ofAll, long deleted, long deletedOfAll, boolean hasGrown) {
     }
 
     /** The bytes that count against a limit, the size of the data, and the number of files and folders. */
@@ -108,8 +111,8 @@ public final class OwnerUsage {
 
     static Balance balance(Connection connection, Owner owner) throws SQLException {
         return Sql.first(connection, BALANCE, row -> new Balance(row.getLong(1),
-                Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getBoolean(4)),
-                owner.id(), owner.account().orElse(null)).orElseThrow();
+                Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),
+                row.getBoolean(6)), owner.id(), owner.account().orElse(null)).orElseThrow();
     }
 
     /** Waits until no other transaction has the lock of the owner. An account without a quota needs none. */

@@ -121,6 +121,18 @@ class DeletedDataTest {
     }
 
     @Test
+    void a_stranger_that_stores_and_deletes_keeps_at_most_twice_its_share() {
+        TestClient eve = from(13);  // its share is 1.3 MB
+
+        storeAndDelete(eve, FILES + "public/churn", MIB);
+        storeAndDelete(eve, FILES + "public/churn", MIB);
+
+        eve.put(FILES + "public/churn", random(MIB)).is(507);
+        storeAndDelete(from(14), FILES + "public/other", MIB);
+        node.directory().assertExactLedger();
+    }
+
+    @Test
     void a_refused_file_from_an_object_frees_its_pin() {
         String location = root.put("/api/drive/object", random(2 * MIB)).is(201).header("Location");
         long pins = node.database().number("SELECT count(*) FROM apidrive.pin");
