@@ -20,6 +20,8 @@ final class EmbeddedDisk implements Disk {
     private static final long CHECKPOINT_BYTES = 8 * DiskReserve.MIB;  // half a WAL segment
     private static final long FULL_BYTES = 4 * DiskReserve.MIB;  // with less room, a batch of chunks may not fit
 
+    /** Files that fit into the space of deleted ones need names, so rows then have at least this room. */
+    private static final long NAMES_BYTES = DiskReserve.MIB;
     /** Does not truncate the file: a program that fills the disk would take the freed space. */
     private static final String VACUUM = "VACUUM (INDEX_CLEANUP ON, TRUNCATE OFF) %s";
     private static final String NEEDS_CHECKPOINT =
@@ -72,7 +74,8 @@ final class EmbeddedDisk implements Disk {
         if (!reserve.isComplete() && !hasWorkingSpace()) {
             return EXHAUSTED;
         }
-        return Math.max(0, reserve.unreservedBytes() - reserve.marginBytes() / 2);
+        long forNewFiles = reusableBytes.get() >= NAMES_BYTES ? NAMES_BYTES : 0;
+        return Math.max(forNewFiles, reserve.unreservedBytes() - reserve.marginBytes() / 2);
     }
 
     @Override

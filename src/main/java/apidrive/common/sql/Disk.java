@@ -43,7 +43,8 @@ public interface Disk {
 
     /**
      * Returns the bytes by which the directory may grow, or {@link #EXHAUSTED}; {@link Long#MAX_VALUE} if the node
-     * cannot measure them. They include half of the space that uploads leave free.
+     * cannot measure them. They include half of the space that uploads leave free, and are positive while new
+     * files can use the space of deleted ones.
      */
     long roomForRows();
 

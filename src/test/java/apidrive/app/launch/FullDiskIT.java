@@ -10,13 +10,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.testing.Reply;
-import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
@@ -69,8 +69,7 @@ class FullDiskIT {
         recoversAfterAnotherProgramFillsTheDisk();
         startsAfterCrashWithoutFreeSpace();
         restoresItsReserveWhenTheDiskIsEnlarged();
-        refusesRowsBeforeTheyFillTheDisk();
-        leavesTheLastRoomToThoseWithinTheirQuota();
+        refusesRowsUntilFilesAreDeleted();
     }
 
     private static void refusesUploadsBeforeTheyFillTheDisk() throws Exception {
@@ -133,33 +132,18 @@ class FullDiskIT {
         assertThat(upload(Integer.MAX_VALUE).status()).isEqualTo(201);
     }
 
-    private static void refusesRowsBeforeTheyFillTheDisk() throws Exception {
-        for (int branch = 0; branch < 4; branch++) {
-            owner().put(FILES + "folder/" + branch + "/" + "a/".repeat(90), "").is(201);
-        }
-
-        resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + 2 * MARGIN_BYTES);
-        assertThat(owner().post(FILES + "folder/?copy=copy/").is(507).text()).contains("disk");
-        owner().post(FILES + "folder/?move=renamed/").ok();
-
-        resize(1 << 30);
-        owner().post(FILES + "renamed/?copy=copy/").ok();
-    }
-
-    private static void leavesTheLastRoomToThoseWithinTheirQuota() throws Exception {
-        TestClient administrator = owner().session(owner().json("POST", "/api/admin/session", "Token", adminToken));
-        administrator.ok("PUT", "/api/admin/policy", "DefaultQuota", 20 * FILE_BYTES);
-        TestClient eve = TestAccounts.invite(administrator, "eve");
-        TestClient ada = TestAccounts.invite(administrator, "ada");
-        for (int version = 0; version < 36; version++) {  // with the history, 64 MiB more than the quota
-            eve.put("/api/drive/files/eve/" + version / 2, bytes(version)).ok();
-        }
-
-        soon().untilAsserted(() -> {  // the write-ahead log may grow or shrink meanwhile
-            resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + MARGIN_BYTES + 10 * FILE_BYTES);
-            assertThat(eve.put("/api/drive/files/eve/more", new byte[20_000]).text()).contains("more than its quota");
-            assertThat(ada.put("/api/drive/files/ada/file", bytes(0)).status()).isEqualTo(201);
+    private static void refusesRowsUntilFilesAreDeleted() throws Exception {
+        resize(disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace() + MARGIN_BYTES / 2 - FILE_BYTES);
+        AtomicInteger next = new AtomicInteger(MAX_FILES);
+        soon().pollInterval(Duration.ofMillis(10)).until(() -> {
+            byte[] small = Arrays.copyOf(bytes(next.incrementAndGet()), 256 << 10);  // into the reusable space
+            owner().put(FILES + next, small);
+            return owner().put(FILES + "folder" + next + "/", "").status() == 507;
         });
+
+        assertThat(owner().post(FILES + "0?move=renamed").is(507).text()).contains("disk");
+        assertReadable(0);
+        replace(7, 8);
     }
 
     private static void start() throws Exception {
