@@ -123,6 +123,12 @@ public final class FairQueue {
         return ticket;
     }
 
+    /** Returns a ticket with a place if the client can have one at once. The caller must release it. */
+    public synchronized Optional<Ticket> tryEnter(String client) {
+        return mayGrow(clients.getOrDefault(client, new Client(client))) ? Optional.of(enter(client))
+                : Optional.empty();
+    }
+
     public synchronized int running() {
         return running;
     }

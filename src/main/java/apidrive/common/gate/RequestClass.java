@@ -4,7 +4,7 @@ package apidrive.common.gate;
 public enum RequestClass {
     /** Ends soon: a page, a listing, a change, a small file. Its largest answer is a list of 1 MiB. */
     LIGHT(2 << 20),
-    /** Moves bytes for as long as its client needs, and keeps up to 32 chunks or two pieces meanwhile. */
+    /** Takes long, usually to move bytes for its client, and keeps up to 32 chunks or two pieces meanwhile. */
     TRANSFER(2 << 20),
     /** Keeps a processor busy, or parses a large document: a search, a new thumbnail, a list of 10,000 parts. */
     HEAVY(24 << 20),

@@ -7,6 +7,7 @@
  *
  * <p>The size of some work shows only in its route: the same GET returns a letter or a film. Such a request begins as
  * a light one, and uses its {@link Admission} to exchange its place for one of another class. It never has two.
+ * A light request that turns out to be slow becomes a transfer by itself.
  *
  * <p>Rejected: a class that the URL alone decides, because a small download would then wait behind films. Also
  * rejected: shares of processors, heap and connections for each address, because an office is one address.

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.BUSY;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.common.batch.FairQueue;
@@ -52,6 +53,11 @@ public final class Gate {
     /** Asks for a place. The caller must release the ticket. */
     FairQueue.Ticket enter(RequestClass type, String client) {
         return queues.get(type).enter(client);
+    }
+
+    /** Returns a place if the client can have one at once. The caller must release the ticket. */
+    Optional<FairQueue.Ticket> tryEnter(RequestClass type, String client) {
+        return queues.get(type).tryEnter(client);
     }
 
     /** Returns the account that this sender's credential last belonged to; otherwise its address. */

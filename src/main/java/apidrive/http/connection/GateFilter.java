@@ -114,6 +114,7 @@ public final class GateFilter implements Filter {
     private void enforceLimits() {
         try {
             shared.open().forEach(Exchange::checkTimeouts);
+            shared.open().forEach(exchange -> exchange.place().becomeTransferIfSlow(System.nanoTime()));
             evictions.check();
         } catch (RuntimeException | Error e) {  // an exception would stop the timer
             LOG.error("checking for slow clients failed", e);

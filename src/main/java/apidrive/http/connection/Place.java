@@ -2,6 +2,7 @@ package apidrive.http.connection;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 import apidrive.common.batch.FairQueue;
@@ -11,6 +12,8 @@ import apidrive.common.problem.ProblemException;
 
 /** The place that one request has or awaits in the {@link Gate}. Thread-safe as {@link Admission} describes. */
 final class Place implements Admission {
+    private static final Duration MAX_LIGHT_TIME = Duration.ofSeconds(1);
+
     private final Gate gate;
     private final Sender sender;
     private final BodyOwner exchange;
@@ -18,6 +21,7 @@ final class Place implements Admission {
     private volatile String client;
     private volatile RequestClass type;
     private volatile Optional<FairQueue.Ticket> ticket = Optional.empty();
+    private OptionalLong lightSinceNanos = OptionalLong.empty();
 
     /** The request waits until its client has got no place of the class for {@code maxWait}. */
     Place(Gate gate, Sender sender, BodyOwner exchange, Duration maxWait) {
@@ -29,7 +33,8 @@ final class Place implements Admission {
     }
 
     /** Joins the queue of a class, without waiting. {@link #leave} must follow. */
-    FairQueue.Ticket enter(RequestClass wanted) {
+    synchronized FairQueue.Ticket enter(RequestClass wanted) {
+        lightSinceNanos = OptionalLong.empty();
         type = wanted;
         FairQueue.Ticket entered = gate.enter(wanted, client);
         ticket = Optional.of(entered);
@@ -37,9 +42,27 @@ final class Place implements Admission {
     }
 
     /** Frees the place, or leaves the queue; does nothing the second time. */
-    void leave() {
+    synchronized void leave() {
         ticket.ifPresent(FairQueue.Ticket::release);
         ticket = Optional.empty();
+    }
+
+    /**
+     * Makes a light request a transfer if it has run for a second, and a place is free there. So requests that wait
+     * for a lock, or copy a large folder, hold up no others. Never waits; the timer calls it several times a second.
+     */
+    synchronized void becomeTransferIfSlow(long nowNanos) {
+        if (type != RequestClass.LIGHT || !isHeld()) {
+            return;
+        }
+        lightSinceNanos = OptionalLong.of(lightSinceNanos.orElse(nowNanos));
+        if (nowNanos - lightSinceNanos.getAsLong() >= MAX_LIGHT_TIME.toNanos()) {
+            gate.tryEnter(RequestClass.TRANSFER, client).ifPresent(transfer -> {
+                leave();
+                type = RequestClass.TRANSFER;
+                ticket = Optional.of(transfer);
+            });
+        }
     }
 
     String client() {
