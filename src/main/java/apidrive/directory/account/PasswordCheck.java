@@ -40,7 +40,7 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
         Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
         String target = (account.filter(hasSignedIn).isPresent() ? "browsers of " : "account ") + name;
-        return throttle.attempt(target, client, request, () -> {
+        return throttle.attempt(target, password, client, request, () -> {
             Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
                     ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
             if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {

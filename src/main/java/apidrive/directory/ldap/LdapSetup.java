@@ -28,6 +28,7 @@ import apidrive.directory.provider.Provider;
 import apidrive.directory.provider.ProviderLinks;
 import apidrive.directory.provider.Providers;
 import apidrive.directory.secret.PasswordThrottle;
+import apidrive.directory.secret.Secret;
 
 /** Lets administrators test and store the settings for LDAP. Methods throw MALFORMED and BUSY. Thread-safe. */
 public final class LdapSetup {
@@ -127,7 +128,7 @@ public final class LdapSetup {
 
     private Optional<String> throttled(String name, Supplier<Optional<String>> attempt, Audit.Actor actor) {
         AtomicReference<Optional<String>> refusal = new AtomicReference<>();
-        throttle.attempt("account " + LowerCase.of(name), actor.client(), Admission.NONE, () -> {
+        throttle.attempt("account " + LowerCase.of(name), Secret.random(), actor.client(), Admission.NONE, () -> {
             refusal.set(attempt.get());
             return Optional.of(name).filter(any -> refusal.get().isEmpty());
         });

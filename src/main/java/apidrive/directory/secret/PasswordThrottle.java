@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -23,7 +24,8 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 /**
  * Slows the guessing of passwords. After five wrong passwords for a target, the next try waits for a second, and after
  * each further one twice as long, up to ten seconds. Addresses take turns, and a right password cancels the wrong ones
- * of its address.
+ * of its address. Tries that have the same wrong password at the same time count as one, so a program with an old
+ * password does not fill the queue of its office.
  *
  * <p>The counts are in the directory, and the waiting tries in this object, so a node needs exactly one. Each node
  * can check one password after a pause. Thread-safe.
@@ -52,7 +54,12 @@ public final class PasswordThrottle {
         boolean sleep(Duration time);
     }
 
-    private record Try(String target, String client) {
+    /** {@code failures} counts how often this password was wrong; it was {@code failuresBefore} when the try began. */
+    private record Try(String target, String client, AtomicLong failures, long failuresBefore) {
+        boolean isKnownWrong() {
+            return failures.get() > failuresBefore;
+        }
+
         /** Targets are hashed, because people sometimes type their password into the field for the name. */
         byte[] counter() {
             return Secret.sha256(target);
@@ -62,11 +69,14 @@ public final class PasswordThrottle {
     private final Database database;
     private final InstantSource clock;
     private final Sleeper sleeper;
-    /** By target. Both caches forget a value that no thread refers to. */
+    /** By target. All three caches forget a value that no thread refers to. */
     private final LoadingCache<String, Lock> checks =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build(target -> new ReentrantLock(true));
     private final LoadingCache<String, FairQueue> turns = Caffeine.newBuilder().weakValues().executor(Runnable::run)
             .build(target -> new FairQueue(1, FairQueue.UNLIMITED));
+    /** By a hash of the target and the password. */
+    private final LoadingCache<String, AtomicLong> failuresOfGuesses =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(guess -> new AtomicLong());
 
     public PasswordThrottle(Database database, InstantSource clock) {
         this(database, clock, Threads::sleep);
@@ -83,11 +93,15 @@ public final class PasswordThrottle {
      * its turn has not come after a minute, and BUSY.
      *
      * @param target  what the password protects, such as {@code account ada}
+     * @param guess   what {@code check} tries: the password, or any text that only equal tries have
      * @param client  the address of the client
      * @param request has no place in the gate while it waits, so that it holds up no other sign-in
      */
-    public <T> Optional<T> attempt(String target, String client, Admission request, Supplier<Optional<T>> check) {
-        return request.runAs(RequestClass.PASSWORD, () -> checkNowOrInTurn(new Try(target, client), request, check));
+    public <T> Optional<T> attempt(String target, String guess, String client, Admission request,
+            Supplier<Optional<T>> check) {
+        AtomicLong failures = failuresOfGuesses.get(Secret.hash(target + "\0" + guess));
+        Try attempt = new Try(target, client, failures, failures.get());
+        return request.runAs(RequestClass.PASSWORD, () -> checkNowOrInTurn(attempt, request, check));
     }
 
     private <T> Optional<T> checkNowOrInTurn(Try attempt, Admission request, Supplier<Optional<T>> check) {
@@ -111,7 +125,12 @@ public final class PasswordThrottle {
 
     private void awaitTurnAndPause(FairQueue.Ticket turn, Try attempt, Admission request) {
         long start = System.nanoTime();
-        if (!turn.awaitWhile(() -> !request.isAbandoned() && System.nanoTime() - start < MAX_WAIT.toNanos())) {
+        boolean hasTurn = turn.awaitWhile(() ->
+                !attempt.isKnownWrong() && !request.isAbandoned() && System.nanoTime() - start < MAX_WAIT.toNanos());
+        if (attempt.isKnownWrong()) {
+            return;
+        }
+        if (!hasTurn) {
             throw LOCKED_OUT.because("there were several wrong passwords, and other tries are waiting; try again in "
                     + MAX_PAUSE.toSeconds() + " seconds", MAX_PAUSE);
         }
@@ -121,12 +140,16 @@ public final class PasswordThrottle {
     }
 
     private <T> Optional<T> checkAndCount(Try attempt, Supplier<Optional<T>> check) {
+        if (attempt.isKnownWrong()) {
+            return Optional.empty();
+        }
         Optional<T> result = check.get();
         if (result.isPresent()) {
             database.update(CANCEL, attempt.counter(), attempt.client());
         } else {
             Instant now = clock.instant();
             database.update(COUNT, attempt.counter(), attempt.client(), now, now.minus(MEMORY));
+            attempt.failures().incrementAndGet();
         }
         return result;
     }

@@ -86,7 +86,7 @@ public final class Links {
 
     /** Whether this is the password of the link. Waits and throws like {@link PasswordThrottle#attempt}. */
     public boolean isPassword(Open open, String password, String client, Admission request) {
-        return throttle.attempt("link " + open.share().id(), client, request,
+        return throttle.attempt("link " + open.share().id(), password, client, request,
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
     }
 

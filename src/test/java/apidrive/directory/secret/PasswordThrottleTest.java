@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class PasswordThrottleTest extends RowsOnly {
     private static final String OFFICE = "192.0.2.1/32";
+    private static final String RIGHT = "right";
     private static final String GUESSER = "192.0.2.66/32";
 
     private final List<Long> pauses = new CopyOnWriteArrayList<>();
@@ -113,10 +114,29 @@ class PasswordThrottleTest extends RowsOnly {
         assertThat(pauses).filteredOn(pause -> pause > 0).containsExactly(1_000L);
     }
 
+    @Test
+    void a_program_with_an_old_password_delays_its_office_by_one_try() throws InterruptedException {
+        endOfPauses = new CountDownLatch(1);
+        guessFiveTimes("link", OFFICE);
+        IntStream.range(0, 16).forEach(number -> start("link", OFFICE, "old"));
+        awaitWaiting(16);
+        start("link", OFFICE, true);
+        awaitWaiting(17);
+
+        endTries();
+
+        assertThat(checked).hasSize(7);
+        assertThat(pauses).containsExactly(1_000L, 2_000L);
+    }
+
     private boolean attempt(String target, String client, boolean isRight) {
-        return throttle.attempt(target, client, Admission.NONE, () -> {
+        return attempt(target, client, isRight ? RIGHT : Secret.random());
+    }
+
+    private boolean attempt(String target, String client, String password) {
+        return throttle.attempt(target, password, client, Admission.NONE, () -> {
             checked.add(client);
-            return Optional.of(target).filter(any -> isRight);
+            return Optional.of(password).filter(RIGHT::equals);
         }).isPresent();
     }
 
@@ -125,7 +145,11 @@ class PasswordThrottleTest extends RowsOnly {
     }
 
     private void start(String target, String client, boolean isRight) {
-        Thread thread = new Thread(new FutureTask<>(() -> attempt(target, client, isRight)));
+        start(target, client, isRight ? RIGHT : Secret.random());
+    }
+
+    private void start(String target, String client, String password) {
+        Thread thread = new Thread(new FutureTask<>(() -> attempt(target, client, password)));
         threads.add(thread);
         thread.start();
     }
