@@ -19,6 +19,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.ledger.Ledger;
 import apidrive.directory.listing.Entry;
 import apidrive.directory.listing.FolderWalk;
 import apidrive.directory.log.EntryPath;
@@ -36,6 +37,7 @@ import apidrive.directory.right.Right;
  */
 public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath latest) {
     private static final String NEW_NUMBERS = "SELECT nextval('directory.entry_entry_seq') FROM generate_series(1, ?)";
+    private static final String SIZE = "SELECT bytes FROM directory.total WHERE space = ? AND entry = ?";
 
     /** Adds the nameless files of folders, which no listing has. Skips the entries that have just been deleted. */
     private static final String INSERT = """
@@ -106,7 +108,7 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
 
     /**
      * Creates the copy in {@code folder}, and copies the first page. Returns the rest, if there is any. Throws
-     * FILE_EXISTS, and MALFORMED if a path would get too long.
+     * FILE_EXISTS, QUOTA_EXCEEDED, and MALFORMED if a path would get too long.
      */
     static Optional<FolderCopy> begin(Change change, Found source, Found folder, FilePath to) throws SQLException {
         change.requireFree(folder, to);
@@ -116,7 +118,11 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
         if (copy.insert(change, List.of(new Item(source.last(), top))).isEmpty()) {
             throw PathLookup.notFound(source.path());  // deleted meanwhile with its last S3 key
         }
+        long freedBytes = -change.addedBytes();  // by a folder that the copy replaces
         Batch first = copy.copyPage(change);
+        if (first.rest().isPresent() && !to.isPublic()) {
+            copy.requireQuota(change.connection(), freedBytes);
+        }
         change.log(Event.of(Action.COPY, top).from(copy.source()));
         return first.rest();
     }
@@ -142,6 +148,15 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
         change.log(batch.added().stream().filter(item -> latest.entries().contains(item.parent()))
                 .map(item -> Event.of(Action.COPY, item.copy())).toList());
         return batch.rest();
+    }
+
+    /** Refuses a copy that would fail half way, by the size that the source had a moment ago. */
+    private void requireQuota(Connection connection, long freedBytes) throws SQLException {
+        long size = Sql.first(connection, SIZE, row -> row.getLong(1), source.space(), source.entry().orElseThrow())
+                .orElse(0L);
+        if (size > Spaces.remainingQuota(connection, to.space(), Math.max(0, freedBytes))) {
+            throw Ledger.overQuota();
+        }
     }
 
     private Found requireInPlace(Change change, EntryPath folder) throws SQLException {

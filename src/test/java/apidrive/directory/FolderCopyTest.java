@@ -15,6 +15,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.listing.Entry;
+import apidrive.directory.log.Fold;
 import apidrive.directory.right.Caller;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,6 +105,16 @@ class FolderCopyTest extends RowsOnly {
 
         assertThatThrownBy(() -> directory.finishCopy(rest, bob)).isInstanceOf(ProblemException.class);
         assertThat(paths("ada/inbox/copy/")).doesNotContain("z/last");
+    }
+
+    @Test
+    void a_copy_that_does_not_fit_the_quota_does_not_begin() {
+        put(ada, "ada/top/z/more", 201);
+        Fold.catchUp(runner, "ada");
+
+        assertThatThrownBy(() -> begin(ada, "ada/copy/")).matches(QUOTA_EXCEEDED::matches);
+
+        assertThat(paths("ada/")).noneMatch(path -> path.startsWith("copy/"));
     }
 
     private FolderCopy begin(Caller caller, String to) {
