@@ -22,7 +22,8 @@ ALTER TABLE directory.policy ADD max_files bigint NOT NULL DEFAULT 100000000 CHE
 COMMENT ON COLUMN directory.policy.max_files IS 'Limit for ledger.files of each space';
 
 UPDATE directory.pending_release
-   SET payer = (SELECT 'space ' || space FROM directory.space WHERE name = substr(payer, 7)) WHERE payer LIKE 'space %';
+   SET payer = (SELECT 'space ' || space FROM directory.space WHERE name = substr(payer, 7))
+ WHERE payer LIKE 'space %';
 
 COMMENT ON COLUMN directory.pending_release.payer IS 'Payer in the ledger whose deleted bytes these are; null: none';
 
@@ -244,8 +245,8 @@ $$;
 -- A file that an S3 delete marker hides is in the trash without an end, and is not history. Each step looks up its
 -- rows by index, because a directory that has just been restored has no statistics.
 CREATE FUNCTION directory.recount()
-RETURNS TABLE (payer text, current_bytes numeric, stored_bytes numeric, unfinished_bytes numeric, deleted_bytes numeric,
-               files bigint) LANGUAGE sql STABLE AS $$
+RETURNS TABLE (payer text, current_bytes numeric, stored_bytes numeric, unfinished_bytes numeric,
+               deleted_bytes numeric, files bigint) LANGUAGE sql STABLE AS $$
     WITH RECURSIVE live (space, entry, is_folder) AS (
         SELECT space, entry, true FROM directory.entry JOIN directory.space USING (space)
          WHERE parent IS NULL AND key = '/' AND account IS NOT NULL
@@ -280,7 +281,8 @@ RETURNS TABLE (payer text, current_bytes numeric, stored_bytes numeric, unfinish
         SELECT payer COLLATE "C", (weight).current_bytes, 0, (weight).unfinished_bytes, 0, (weight).files
           FROM owned, directory.payers(owner) AS payer)
     SELECT payer, sum(current_bytes), sum(stored_bytes), sum(unfinished_bytes), sum(deleted_bytes), sum(files)
-      FROM counted GROUP BY payer HAVING sum(stored_bytes) + sum(unfinished_bytes) + sum(deleted_bytes) + sum(files) > 0
+      FROM counted GROUP BY payer
+    HAVING sum(stored_bytes) + sum(unfinished_bytes) + sum(deleted_bytes) + sum(files) > 0
 $$;
 
 COMMENT ON FUNCTION directory.recount() IS 'Returns what the ledger should have. Reads all files of the directory';

@@ -41,7 +41,7 @@ final class Office implements Section {
     static Office inJetty(Testbed testbed, Plan plan) {
         String database = "bench_office";
         return new Office(testbed, plan, "office", testbed.lazy("office", folder -> new NodeProcess(folder, 0,
-                testbed.databases().with(database), database, List.of("-Xmx1g"), testbed.options(OPTIONS))));
+                testbed.databases().with(database), database, List.of("-Xmx2g"), testbed.options(OPTIONS))));
     }
 
     /** Returns no section if Tomcat is not installed. */

@@ -15,8 +15,8 @@
  * writers with a quota wait for each other, and setting a quota counts nothing. The price is that moving a folder to
  * the trash or back reads the sizes of its files.
  *
- * <p>The ledger has the stored bytes of a space, and not its history: copies share their bytes, so a writer cannot tell
- * cheaply whether only history still uses them. A price for each row of the directory was rejected, because people
- * could not predict it: an empty space could be full of its own log.
+ * <p>The ledger has the stored bytes of a space, and not its history: copies share their bytes, so a writer cannot
+ * tell cheaply whether only history still uses them. A price for each row of the directory was rejected, because
+ * people could not predict it: an empty space could be full of its own log.
  */
 package apidrive.directory.ledger;
