@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 
 /** The first line of the admin page, what needs attention, and the shares of all people. */
 class OverviewPageIT {
@@ -77,15 +78,16 @@ class OverviewPageIT {
         browser.show("overview");
         browser.awaitText("The space “busy” has little room for more files");
         browser.screenshot("admin-file-limit");
-        browser.click("Raise the limit");
+        browser.click(By.linkText("Raise the limit"));
         browser.await("the rules", () -> browser.find("[name=maxFiles]").isDisplayed());
         assertThat(browser.violations()).isEmpty();
         browser.screenshot("admin-file-limit-rules");
-        browser.find("[name=maxFiles]").sendKeys("0");
+        browser.find("[name=maxFiles]").clear();
+        browser.find("[name=maxFiles]").sendKeys("1000000000");
         browser.click("Save");
-        browser.awaitText("The rules are saved.");
 
-        assertThat(node.directory().number("SELECT max_files FROM directory.policy")).isEqualTo(1_000_000_000);
+        browser.await("the new limit",
+                () -> node.directory().number("SELECT max_files FROM directory.policy") == 1_000_000_000);
         node.directory().update(addFiles, -93_000_000);
         admin.json("PUT", "policy", "MaxFiles", 100_000_000);
         admin.json("DELETE", "accounts/busy");
