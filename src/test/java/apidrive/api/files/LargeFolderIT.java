@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
+import apidrive.directory.ledger.Ledger;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
@@ -45,7 +47,8 @@ class LargeFolderIT {
             TestFiles.multiply(node.directory(), Long.parseLong(ada.get(seed + "?info").one("Id")),
                     FILES_OF_FOLDER - 1);
         }
-        node.directory().execute("UPDATE directory.space SET used = used + " + FOLDERS * (FILES_OF_FOLDER - 1));
+        new Database(node.directory().runner())
+                .run(connection -> Ledger.add(connection, app.name(), FOLDERS * (FILES_OF_FOLDER - 1)));
         awaitAllFiles(own + "large/");
     }
 
@@ -66,6 +69,7 @@ class LargeFolderIT {
         timed("purge", () -> ada.delete(own + "?trash=" + ada.get(own + "?trash").one("Entries.Number"))).is(204);
         Awaitility.await().pollInterval(Duration.ofSeconds(1)).until(() -> node.directory()
                 .number("SELECT count(*) FROM directory.trash") == 0);
+        node.directory().assertExactLedger();
     }
 
     @Test

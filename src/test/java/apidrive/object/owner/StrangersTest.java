@@ -74,6 +74,11 @@ class StrangersTest {
         Document left = admin.get("strangers").ok();
         assertThat(Stream.of("Bytes", "Files", "Chunks", "Used", "Addresses").map(left::number))
                 .containsOnly(OptionalLong.of(0));
+        // Otherwise the deleted bytes would count in the next test.
+        await().until(() -> {
+            node.directory().execute("UPDATE directory.pending_release SET due_at = 'epoch'");
+            return node.directory().number("SELECT count(*) FROM directory.pending_release") == 0;
+        });
     }
 
     @Test
